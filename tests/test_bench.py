@@ -27,7 +27,7 @@ def test_a_mistyped_engine_is_refused(monkeypatch):
 
 
 @pytest.mark.both_engines
-def test_a_page_that_is_not_served_is_not_timed(app, settings):
+def test_benchmark_fails_if_a_page_returns_an_error(app, settings):
     with pytest.raises(RuntimeError, match="/c/unknown: 404"):
         morning.page_milliseconds(settings, [("/sign-in", {}), ("/c/unknown", {})])
 

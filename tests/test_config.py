@@ -96,7 +96,7 @@ def test_windows_path_is_read_with_or_without_toml_escapes(instance, written, pa
     assert load(instance).backup_folder == path
 
 
-def test_a_configuration_that_cannot_be_read_is_named(instance):
+def test_unreadable_config_file_gives_an_error_with_its_path(instance):
     (instance / "config.toml").mkdir()
     with pytest.raises(BadSettings, match=r"不能读取 .*config\.toml"):
         load(instance)

@@ -108,7 +108,7 @@ def test_demo_has_an_appraisal_round_in_each_stage(context):
     assert (4, 3) in stars, "one has lost a star since"
 
 
-def test_members_that_are_stored_in_bulk_agree_with_their_facts(context):
+def test_bulk_created_demo_members_are_consistent_with_their_facts(context):
     maker = TownshipMaker(random.Random(0), "", now())
     maker.make_branch(UnitKind.COOPERATIVE_BRANCH, "东九", "东九支部", unit("樵东村"))
     members = db.session.scalars(select(Member).where(Member.branch_id == unit("东九").id)).all()
@@ -120,7 +120,7 @@ def test_members_that_are_stored_in_bulk_agree_with_their_facts(context):
         assert not list(contradictions(facts, member.birth)), member.name
 
 
-def test_branches_with_copies_of_a_series_have_the_same_events_as_the_others(context, monkeypatch):
+def test_copied_demo_series_has_the_same_events_as_a_planned_series(context, monkeypatch):
     monkeypatch.setattr("xiqiao.demo.calendar._MOST_PLANNED", 2)
     maker = CalendarMaker({"zhou": person("zhou")}, now())
     units = [unit(name) for name in ("东一", "东二", "西一")]

@@ -73,7 +73,7 @@ def status_for(app, address, **headers):
     return Visitor(app, address).client.get("/sign-in", headers=headers).status_code
 
 
-def test_a_demonstration_answers_only_its_own_computer(demonstration, app):
+def test_demo_refuses_requests_from_other_computers(demonstration, app):
     for address, status in (("127.0.0.1", 200), ("::1", 200), ("::ffff:127.0.0.1", 200), ("10.0.0.8", 403), ("", 403)):
         assert status_for(app, address) == status, address
     assert status_for(app, "127.0.0.1", **{"X-Forwarded-For": "10.0.0.8"}) == 403, "a proxy on this computer"
@@ -85,7 +85,7 @@ def test_a_demonstration_answers_only_its_own_computer(demonstration, app):
     assert PASSWORD not in refusal
 
 
-def test_behind_a_trusted_proxy_the_address_of_the_client_counts(demonstration, settings):
+def test_demo_checks_the_forwarded_client_address_behind_a_trusted_proxy(demonstration, settings):
     with engines.running(replace(settings, trusted_proxies=1)) as app:
         for client, status in (("127.0.0.1", 200), ("10.0.0.8", 403)):
             assert status_for(app, "127.0.0.1", **{"X-Forwarded-For": client}) == status, client

@@ -40,7 +40,7 @@ CODE = re.compile(r"(?:[A-Z0-9]{4}-){3}[A-Z0-9]{4}")
     [("127.0.0.1", True), ("127.9.9.9", True), ("::1", True), ("localhost", True), ("0.0.0.0", False), ("::", False),
      ("192.168.1.5", False), ("localhost.evil.example", False), ("", True)],
 )  # fmt: skip
-def test_the_demonstration_is_served_to_this_computer_only(monkeypatch, host, is_ours):
+def test_demo_is_served_on_localhost_only(monkeypatch, host, is_ours):
     monkeypatch.setenv("HOST", host)
     if is_ours:
         launcher.refuse_public_demo()
@@ -88,7 +88,7 @@ def new_instance(tmp_path, monkeypatch):
     return folder
 
 
-def test_a_new_database_holds_the_demonstration_and_a_second_start_changes_nothing(new_instance, monkeypatch, capsys):
+def test_first_start_creates_the_demo_data_and_a_second_start_changes_nothing(new_instance, monkeypatch, capsys):
     app = create_app()
     launcher.prepare_intranet(app)
     monkeypatch.setattr("xiqiao.demo.installing.add_work", lambda at: print("会议和评定"))
@@ -116,7 +116,7 @@ def test_demo_database_is_refused_when_started_without_demo(new_instance, monkey
         launcher.prepare_intranet(app)
 
 
-def test_the_size_of_the_demonstration_is_a_number_up_to_ten(monkeypatch):
+def test_demo_size_is_parsed_as_a_number_and_capped_at_ten(monkeypatch):
     for size, townships in (("", None), ("0", 0), ("2", 2), ("200", 10), ("x", None)):
         monkeypatch.setenv("SIZE", size)
         assert launcher.demo_size() == townships, size
@@ -205,7 +205,7 @@ def test_one_command_starts_server_and_worker_and_signals_stop_both(tmp_path):
     assert "Traceback" not in said
 
 
-def test_granian_and_the_worker_beside_it_are_stopped_too(new_instance, launched_here, monkeypatch):
+def test_stop_signal_ends_both_granian_and_the_worker(new_instance, launched_here, monkeypatch):
     monkeypatch.setattr(serving, "PROCESSES", 1)  # each of them reads the program anew
     started, port, said = launched_here(DEMO="0", SERVER="granian")
     stop_both(started.pid, port, new_instance, lambda: started.join(30) or started.exitcode)
@@ -252,7 +252,7 @@ def launched_here(new_instance, monkeypatch, tmp_path):
         os.killpg(started[0].pid, signal.SIGKILL)
 
 
-def test_killed_server_is_restarted_and_children_end_with_a_killed_launcher(new_instance, launched_here):
+def test_launcher_restarts_a_killed_server_and_its_children_die_with_it(new_instance, launched_here):
     started, port, _ = launched_here(DEMO="0")
     launcher = psutil.Process(started.pid)
     until(lambda: is_listening(port) and worker_of(new_instance) and len(launcher.children()) == 3)
@@ -265,7 +265,7 @@ def test_killed_server_is_restarted_and_children_end_with_a_killed_launcher(new_
     until(lambda: not any(child.is_running() for child in family), 30)
 
 
-def test_without_fork_one_process_serves_and_works_and_leaves_the_database_whole(
+def test_without_fork_one_process_runs_server_and_worker_and_shuts_down_cleanly(
     new_instance, launched_here, monkeypatch
 ):
     monkeypatch.setattr(launcher, "serve_forked", processes.serve_in_threads)
@@ -361,7 +361,7 @@ def test_public_mode_starts_no_worker_and_serves_only_outward_urls(new_instance,
     assert rows(new_instance) == before
 
 
-def test_the_start_for_windows_runs_the_public_server_on_the_next_port_and_ends_it(new_instance, launched_here):
+def test_windows_start_runs_the_public_server_on_the_next_port_until_it_exits(new_instance, launched_here):
     shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
     started, port, _ = launched_here(WITH_PUBLIC="1", XIQIAO_PUBLIC_URL="https://www.district.example/xqdj")
     public_port = str(int(port) + 1)

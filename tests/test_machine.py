@@ -76,7 +76,7 @@ def refuse(*_, **__):
     raise PermissionError
 
 
-def test_root_may_not_give_files_away_if_it_cannot_open_them_afterwards(monkeypatch):
+def test_may_give_files_away_is_false_if_root_cannot_write_after_chown(monkeypatch):
     monkeypatch.setattr(machine.os, "geteuid", lambda: 0)
     monkeypatch.setattr(machine.os, "chown", lambda *_: None)
     assert machine.may_give_files_away.__wrapped__()
@@ -84,7 +84,7 @@ def test_root_may_not_give_files_away_if_it_cannot_open_them_afterwards(monkeypa
     assert not machine.may_give_files_away.__wrapped__()
 
 
-def test_a_refused_change_of_user_is_a_missing_right(monkeypatch):
+def test_may_change_user_is_false_if_the_system_refuses_the_switch(monkeypatch):
     monkeypatch.setattr(machine.subprocess, "run", refuse)
     assert not machine.may_change_user.__wrapped__()
 

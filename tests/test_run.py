@@ -18,7 +18,7 @@ def test_shifted_clock_of_the_run_also_applies_to_subprocesses():
     assert time.time() - 1 < float(subprocess.check_output(command)) < time.time() + 1
 
 
-def test_a_deprecation_is_an_error_only_in_our_own_code():
+def test_deprecation_warning_is_an_error_only_in_our_own_code():
     def warn_in(module):
         warnings.warn_explicit("old", DeprecationWarning, "file.py", 1, module=module)
 

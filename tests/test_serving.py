@@ -83,7 +83,7 @@ def test_stalled_and_slow_uploads_do_not_block_other_requests(port):
         assert answer.read() == b"100000 None"
 
 
-def test_idle_connections_are_closed_for_new_ones_but_active_uploads_stay(tmp_path, monkeypatch):
+def test_connection_limit_closes_idle_connections_but_not_active_uploads(tmp_path, monkeypatch):
     monkeypatch.setitem(serving.OPTIONS, "connection_limit", 30)
     monkeypatch.setattr(connections, "MOST_IDLE", 10)
     with served(tmp_path) as (port, _), ExitStack() as lines:

@@ -177,7 +177,7 @@ def test_readers_do_not_crash_on_known_texts_with_a_repeated_part(name):
 
 @pytest.mark.parametrize("name", READERS)
 @given(data=st.data())
-def test_a_known_input_with_odd_changes_is_read_or_refused(name, data):
+def test_text_readers_do_not_crash_on_randomly_mutated_input(name, data):
     text = data.draw(st.sampled_from(READERS[name].known_texts))
     for piece in data.draw(st.lists(st.sampled_from(ODD_PIECES) | st.text(max_size=8), max_size=4)):
         start = data.draw(st.integers(0, len(text)))

@@ -46,7 +46,7 @@ def test_bulk_arrivals_are_undone_although_the_record_was_marked_by_hand(visitor
     )
 
 
-def test_a_leave_that_removed_an_arrival_is_undone(visitor, in_db):
+def test_leave_that_removed_an_arrival_can_be_undone(visitor, in_db):
     path, _ = in_db(event_with_record)
     feng = visitor("feng")
     assert_undo_restores(
@@ -80,7 +80,7 @@ def event_with_reply():
     return f"/calendar/events/{event.id}", [person.id for person in expected_people(event)]
 
 
-def test_replies_for_others_are_undone(visitor, in_db):
+def test_replies_entered_for_others_can_be_undone(visitor, in_db):
     path, member_ids = in_db(event_with_reply)
     feng = visitor("feng")
     assert_undo_restores(
@@ -90,7 +90,7 @@ def test_replies_for_others_are_undone(visitor, in_db):
     )
 
 
-def test_replies_from_a_chain_are_undone(visitor, in_db):
+def test_replies_from_a_chain_can_be_undone(visitor, in_db):
     path, _ = in_db(event_with_reply)
     feng = visitor("feng")
     page = feng.fill_in(f"{path}/replies", f"{path}/chain", status=200, text="1. 罗耀祥\n2. 李丽华 请假 带孙")
@@ -98,7 +98,7 @@ def test_replies_from_a_chain_are_undone(visitor, in_db):
 
 
 @pytest.mark.parametrize("act", ["replace", "keep"])
-def test_the_answer_to_a_joint_day_is_undone(visitor, in_db, act):
+def test_answer_to_a_joint_day_can_be_undone(visitor, in_db, act):
     with in_db:
         day = today().replace(year=2031, day=5)
         joint_id = published("西一", day, audience=["西一", "东一"], co_holders=[unit("东一")], wants_reply=True).id
@@ -121,12 +121,12 @@ def test_the_answer_to_a_joint_day_is_undone(visitor, in_db, act):
     )
 
 
-def test_archiving_is_undone(visitor, in_db):
+def test_archiving_a_record_can_be_undone(visitor, in_db):
     path, feng = f"/meetings/{in_db(lambda: finalised('东一').id)}", visitor("feng")
     assert_undo_restores("meetings.workflow.views.archive", feng, lambda: feng.fill_in(path, f"{path}/archive"))
 
 
-def test_archiving_of_several_records_is_undone_although_one_was_refused(visitor, in_db):
+def test_bulk_archiving_can_be_undone_even_if_one_record_was_refused(visitor, in_db):
     keys, feng = in_db(lambda: [finalised("东一").id, ready("东一", day=ago(3)).id]), visitor("feng")
     page = feng.post("/meetings/many", chosen=keys, act="archive")
     assert_undo_restores(
@@ -134,7 +134,7 @@ def test_archiving_of_several_records_is_undone_although_one_was_refused(visitor
     )
 
 
-def test_the_removal_of_an_attachment_is_undone(visitor, in_db):
+def test_removing_an_attachment_can_be_undone(visitor, in_db):
     with in_db:
         meeting = with_pages(started("东一"), "一.jpg", "二.jpg", "三.jpg")
         meeting.ask_again(CRITICISM)  # as after an upload; a file that returns always opens this question
@@ -148,12 +148,12 @@ def test_the_removal_of_an_attachment_is_undone(visitor, in_db):
     )
 
 
-def test_the_stop_of_a_round_is_undone(lin, in_db):
+def test_stopping_an_appraisal_round_can_be_undone(lin, in_db):
     path = f"/rounds/{in_db(lambda: planned().id)}/stop"
     assert_undo_restores("appraisal.round_page.views.stop", lin, lambda: lin.fill_in(path, reason="点错了一轮"))
 
 
-def test_the_move_of_a_unit_is_undone(lin):
+def test_moving_a_unit_can_be_undone_completely(lin):
     assert_undo_restores(
         "organisation.views.move",
         lin,
@@ -161,7 +161,7 @@ def test_the_move_of_a_unit_is_undone(lin):
     )
 
 
-def test_a_regrouping_is_undone(lin, in_db):
+def test_regrouping_of_members_can_be_undone(lin, in_db):
     people = [HEBO, in_db(lambda: member("郭美玲").id)]
     assert_undo_restores(
         "members.roster.transfer_views.assign",
@@ -178,7 +178,7 @@ def transferred_with_post():
 
 
 @pytest.mark.parametrize("is_leaving", [False, True])
-def test_a_transfer_is_undone_although_the_member_had_a_post_elsewhere(lin, in_db, is_leaving):
+def test_transfer_can_be_undone_although_the_member_had_a_post_elsewhere(lin, in_db, is_leaving):
     member_id, former_branch_id = in_db(transferred_with_post)
     answers = {"to_id": 0, "destination": "乐从镇"} if is_leaving else {"to_id": former_branch_id}
     assert_undo_restores(
@@ -189,7 +189,7 @@ def test_a_transfer_is_undone_although_the_member_had_a_post_elsewhere(lin, in_d
 
 
 @pytest.mark.both_engines
-def test_a_merger_is_undone_although_a_transferred_member_had_kept_a_post(lin, in_db):
+def test_merger_can_be_undone_although_a_transferred_member_had_kept_a_post(lin, in_db):
     path = f"/units/{in_db(transferred_with_post)[1]}/end"
     assert_undo_restores(
         "organisation.mergers.end_unit_with_undo",
@@ -199,7 +199,7 @@ def test_a_merger_is_undone_although_a_transferred_member_had_kept_a_post(lin, i
     )
 
 
-def test_a_handover_is_undone(visitor, in_db):
+def test_handover_can_be_undone_completely(visitor, in_db):
     with in_db:
         task_given("东一", owner="潘秀珍")
         published("东一", contact="潘秀珍")

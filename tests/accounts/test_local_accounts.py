@@ -139,7 +139,7 @@ def test_office_account_permissions_hold_for_every_role_and_judge_seat(person, r
     check(manager, subject, is_on, "a signed list")
 
 
-def test_a_returned_sheet_reserves_its_judges_account_after_the_list_is_signed(context):
+def test_judge_keeps_a_seat_after_signing_only_if_their_sheet_is_reopened(context):
     round_, (station, *_) = closed()
     round_.signed_on, round_.signed_by_name = today(), "陈立民"
     reopen_sheet(sheet_of(station, "judge-b"), "异议成立", **office())
@@ -214,7 +214,7 @@ def test_new_account_form_links_the_chosen_member_and_refuses_a_second_account(m
     assert "已有账号 old" in manager.fill_in(f"/accounts/new/{ids['黄国权']}", status=422, members=ids["黄国权"])
 
 
-def test_the_administrator_is_also_shown_the_member_of_another_branch(visitor, in_db):
+def test_administrator_can_link_a_new_account_to_a_member_of_another_branch(visitor, in_db):
     member_id, unit_id = in_db(lambda: (member("郭美玲").id, unit("东二").id))
     administrator = visitor("axi")
     question = administrator.fill_in("/accounts/new", status=422, name="郭美玲", unit_id=unit_id)
@@ -257,7 +257,7 @@ def test_new_account_takes_the_roster_phone_unless_another_account_has_it(visito
             assert one(Account, name=name).phone == expected
 
 
-def test_secretaries_below_the_town_get_account_and_role_from_their_posts(manager, in_db):
+def test_manager_creates_accounts_with_roles_for_secretaries_below_town_level(manager, in_db):
     with in_db:
         for name, place in ("温家兴", "樵东村"), ("何炳坤", "西樵镇"):
             take_post(without_account(name), unit(place), PostKind.SECRETARY, since=ago(9), basis="批复", by=None)
@@ -299,7 +299,7 @@ def test_manager_cannot_change_her_own_account_or_those_with_other_roles(manager
     manager.open(f"/rules/{OFFICE_KEEPS_ACCOUNTS.key}/change", 403)
 
 
-def test_office_403_page_names_the_rule_instead_of_saying_to_ask_the_office(lin, visitor):
+def test_403_page_does_not_tell_the_office_to_ask_the_office(lin, visitor):
     page = lin.open("/accounts", 403)
     assert OFFICE_KEEPS_ACCOUNTS.label in page
     assert "向党建办申请" not in page
@@ -307,7 +307,9 @@ def test_office_403_page_names_the_rule_instead_of_saying_to_ask_the_office(lin,
 
 
 @pytest.mark.parametrize("role", ["delegated", "judge", "verifier"])
-def test_password_from_a_manager_slip_is_voided_by_a_non_local_role(manager, impostor, visitor, in_db, slip, role):
+def test_granting_a_non_local_role_voids_a_password_set_with_a_managers_slip(
+    manager, impostor, visitor, in_db, slip, role
+):
     changed = "a lantern by the old bridge"
     impostor.fill_in("/me/password", current=FRESH, password=changed, repeated=changed)
     spare_code = slip(manager, "feng")
@@ -333,7 +335,7 @@ def test_password_from_a_manager_slip_is_voided_by_a_non_local_role(manager, imp
     assert "由何系明制发" in holder.open("/me")
 
 
-def test_manager_slip_password_survives_a_local_role_but_not_a_judge_role(impostor, visitor, in_db, slip):
+def test_password_set_with_a_managers_slip_is_kept_for_local_roles_but_not_judges(impostor, visitor, in_db, slip):
     in_db(lambda: lend(to="feng"))
     impostor.open("/me")
     code = slip(visitor("axi"), "feng")
@@ -342,7 +344,7 @@ def test_manager_slip_password_survives_a_local_role_but_not_a_judge_role(impost
     assert activate(visitor(), code).status == 303
 
 
-def test_slip_printed_from_a_manager_activated_account_counts_as_the_managers(impostor, visitor, in_db, slip):
+def test_slip_counts_as_the_managers_if_the_manager_activated_its_issuer(impostor, visitor, in_db, slip):
     activate(visitor(), slip(impostor, "hebo"))
     with in_db:
         set_rule(OFFICE_KEEPS_ACCOUNTS, False)
@@ -351,7 +353,7 @@ def test_slip_printed_from_a_manager_activated_account_counts_as_the_managers(im
         assert (account("hebo").is_activated, account("mai").is_activated) == (False, True)
 
 
-def test_resumed_round_locks_a_judge_account_that_the_manager_activated(manager, visitor, in_db, slip):
+def test_resuming_a_round_locks_out_a_judge_who_used_a_managers_slip(manager, visitor, in_db, slip):
     with in_db:
         round_id = appointed(planned(), "gu").round_id
         end_role("gu")

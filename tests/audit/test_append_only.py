@@ -152,7 +152,7 @@ def test_verify_says_whether_the_chain_holds(app, engine):
     assert words in done.output
 
 
-def test_an_empty_log_has_no_fault(context, engine):
+def test_empty_audit_log_passes_verification(context, engine):
     drop_guards(engine)
     db.session.execute(text("DELETE FROM audit_entry"))
     assert first_fault() is None

@@ -115,14 +115,14 @@ def test_action_cannot_be_undone_after_losing_the_permission(visitor, in_db, los
     assert in_db(lambda: member("潘秀珍").branch.short_name) == "西一"
 
 
-def test_a_role_that_expired_at_midnight_counts_as_ended(person):
+def test_has_lost_rights_counts_a_role_that_expired_at_midnight(person):
     grant = grant_of("feng")
     grant.since, grant.until, grant.given_at = ago(9), ago(1), now() - timedelta(days=9)
     assert has_lost_rights(person("feng"), now() - timedelta(days=1))
     assert not has_lost_rights(person("feng"), now())
 
 
-def test_undo_still_works_after_gaining_a_role_and_logs_its_subject(visitor, in_db):
+def test_user_can_still_undo_an_action_after_gaining_a_role(visitor, in_db):
     feng = visitor("feng")
     address = transferred_by(feng, in_db)
     in_db(lambda: give("feng", Role.JUDGE, "东一"))

@@ -127,7 +127,7 @@ def test_program_written_for_the_first_release_runs_in_a_fresh_process():
     subprocess.run([sys.executable, "-m", "tests.conventions.released_program"], cwd=ROOT, check=True)
 
 
-def test_former_paths_and_names_lead_to_their_successors():
+def test_former_import_paths_and_names_resolve_to_their_replacements():
     for former, present in successors().items():
         found, successor = resolve_name(former), resolve_name(present)
         if found is not successor:  # a module of today has the former path
@@ -186,7 +186,7 @@ def test_star_import_works_for_a_module_that_became_a_package():
     ("module", "former", "present"),
     [("members.rolls", "full_member", "roll_line"), ("calendar.working_days", "lunar_day", "is_working_day")],
 )
-def test_a_star_import_gives_former_names_beside_the_present_ones(module, former, present):
+def test_star_import_provides_both_former_and_current_names(module, former, present):
     known: dict[str, object] = {}
     exec(f"from xiqiao.{module} import *", known)
     assert {former, present} <= known.keys()

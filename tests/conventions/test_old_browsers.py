@@ -71,7 +71,7 @@ def test_vendored_scripts_use_no_syntax_that_old_browsers_lack():
     assert not {path.name: later for path, later in found.items() if later}
 
 
-def test_later_features_detects_newer_css_and_javascript():
+def test_browser_feature_check_detects_newer_css_and_javascript():
     for text in ("a { inset: 0 }", "a:has(b) {}", "@layer x;"):
         assert later_features(text, CSS_LATER), text
     for text in ("x?.y", "a ?? b"):

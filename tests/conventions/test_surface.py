@@ -62,7 +62,7 @@ def test_every_released_name_resolves_and_accepts_its_arguments():
         ("a,**", "a", False),
     ],
 )
-def test_arguments_are_compared_by_the_calls_that_they_accept(released, present, is_accepted):
+def test_accepts_calls_detects_incompatible_signature_changes(released, present, is_accepted):
     assert accepts_calls(released, present) is is_accepted
 
 
@@ -98,7 +98,7 @@ def test_former_backup_helpers_still_compute_the_size_of_a_folder(tmp_path):
     assert octets_of(files_below(tmp_path)) == 5
 
 
-def test_start_form_still_appends_the_text_of_a_word_file(app):
+def test_meeting_start_form_appends_the_text_of_an_uploaded_word_file(app):
     from xiqiao.meetings.editor.creation_views import StartForm
 
     document, file = Document(), io.BytesIO()

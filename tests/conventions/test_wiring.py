@@ -13,7 +13,7 @@ from xiqiao.core.storage import undo
 from xiqiao.meetings.attendance.arrivals import closed_head_counts, marks_without_arrival
 
 
-def test_views_module_uses_only_its_own_blueprints_and_names_a_single_one_bp(app):
+def test_each_views_module_owns_its_blueprints_and_calls_a_sole_blueprint_bp(app):
     for path in (path for path in MODULES if path.stem.endswith("views")):
         source = path.read_text("utf-8")
         own = set(re.findall(r"^(\w+) = Blueprint\(", source, re.M))

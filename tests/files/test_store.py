@@ -125,7 +125,7 @@ def test_transparency_and_palettes_survive(image_format, mode):
     assert Image.open(io.BytesIO(inspect(transparent_picture(image_format, mode), "x").content)).has_transparency_data
 
 
-def test_first_upload_beyond_the_count_limit_gets_an_error(context):
+def test_upload_over_the_file_count_limit_gets_a_too_many_files_error(context):
     files = [FileStorage(io.BytesIO(picture()), name) for name in ("", "1.jpg", "2.jpg", "3.jpg", "4.jpg")]
     received = uploads.inspect_uploads(files, limit=2)
     assert [(file.name, "太多" in file.fault) for file in received] == [
@@ -184,7 +184,7 @@ def stored_file(content, name):
     return store_file(inspect(content, name), name, by=account("feng"), at=now())
 
 
-def test_the_same_bytes_are_kept_once_with_a_row_for_each_upload(context):
+def test_identical_uploads_share_one_stored_file_but_get_separate_rows(context):
     content = pdf()
     first, second = stored_file(content, "一.pdf"), stored_file(content, "二.pdf")
     assert first.digest == second.digest == hashlib.sha256(path_of(first.digest).read_bytes()).hexdigest()
@@ -194,7 +194,7 @@ def test_the_same_bytes_are_kept_once_with_a_row_for_each_upload(context):
     assert (entry.act, entry.ref_title) == ("file.stored", "二.pdf")
 
 
-def test_stored_file_is_synced_before_the_rename_and_its_folder_after(context, monkeypatch):
+def test_store_syncs_the_file_before_renaming_and_the_folder_afterwards(context, monkeypatch):
     """The file is flushed before it is renamed, and its folder afterwards."""
     path, had_its_name = path_of(hashlib.sha256(b"some bytes").hexdigest()), []
     monkeypatch.setattr(os, "fsync", lambda _: had_its_name.append(path.exists()))
@@ -230,7 +230,7 @@ def test_sweep_of_waiting_photographs_ignores_an_already_deleted_file(context, m
         chosen.sweep_chosen(now())
 
 
-def test_a_waiting_photograph_whose_thumbnail_was_swept_is_refused(app):
+def test_pending_photograph_is_refused_if_its_thumbnail_was_cleaned_up(app):
     code = "a" * 22
     with app.test_request_context(method="POST", data={"photo-sent": f"{code} 路灯.jpg"}):
         (chosen.waiting_folder() / code).write_bytes(picture())

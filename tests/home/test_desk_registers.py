@@ -44,7 +44,7 @@ def lines(person):
     return re.search(r"有 \d+ 项待办|暂无待办", person.open("/").html).group(0)
 
 
-def test_the_account_follows_a_member_to_another_branch_and_back(context):
+def test_transferring_a_member_moves_their_account_to_the_new_branch(context):
     mai = account("mai")
     move(days_ago=9)
     db.session.refresh(mai)
@@ -70,7 +70,7 @@ def test_clerk_is_reminded_of_a_post_whose_holder_left_the_town(visitor, in_db):
     assert "何炳坤已转出本镇，还登记着组织委员" in visitor("feng").open("/")
 
 
-def test_a_new_installation_says_what_to_set_up_next(visitor, in_db):
+def test_desk_of_a_new_installation_shows_the_next_setup_step(visitor, in_db):
     assert "建档下一步" not in visitor("lin").open("/")
     in_db(lambda: db.session.execute(update(Unit).values(enabled_on=None)))
     assert "单位填了启用日期" in visitor("lin").open("/"), "or all boards stay empty"
@@ -189,7 +189,7 @@ def test_event_stays_in_the_upcoming_list_until_it_ends(context):
     assert [event.id in each for each in told] == [True, False], "the office looks a week ahead"
 
 
-def test_office_desk_shows_the_next_day_after_a_day_with_many_events(person):
+def test_busy_day_does_not_push_the_next_days_events_off_the_office_desk(person):
     events = [published("西樵镇", title=f"第{number}场") for number in range(10)]
     published("西樵镇", title="次日", day=events[0].day + timedelta(days=1))
     lin = person("lin")

@@ -30,7 +30,7 @@ def test_no_manual_shows_raw_markdown():
         assert not re.findall(r"^\s*(?:[-|]|\d+\.) .*|\*\*.*|\]\(.*|```.*", text, re.MULTILINE), manual.name
 
 
-def test_the_first_page_of_each_job_and_the_footer_lead_to_the_manual(visitor):
+def test_start_page_of_each_main_job_links_to_its_manual(visitor):
     clerk = visitor("feng")
     for path, name in (("/meetings", "meetings"), ("/calendar", "calendar"), ("/stars", "appraisal")):
         assert links_on(clerk.open(path), "/help") == [f"/help/{name}", "/help"]

@@ -46,7 +46,7 @@ def test_member_edit_updates_lecturer_and_account_name_but_not_the_sign_in_phone
 
 
 @pytest.mark.parametrize("has_only_seat", [False, True])
-def test_a_judges_account_keeps_its_name_and_shows_the_difference(edit, visitor, in_db, has_only_seat):
+def test_renaming_a_member_does_not_rename_their_judge_account(edit, visitor, in_db, has_only_seat):
     with in_db:
         end_role("mai")
         give("mai", Role.JUDGE, "西樵镇")
@@ -80,7 +80,7 @@ def test_renaming_a_member_updates_the_contact_of_her_units_coming_events_and_pl
         assert one(Place, id=7).contact == expected
 
 
-def test_a_departure_names_an_unlinked_account_of_the_same_name(lin, in_db):
+def test_departure_warns_of_an_unlinked_account_with_the_members_name(lin, in_db):
     with in_db:
         open_account("guo", "郭美玲", unit=unit("东二"), by=None, at=now())
         open_account("pan", "潘秀珍", unit=unit("东二"), by=None, at=now())

@@ -57,7 +57,7 @@ def test_judge_with_meetings_finds_the_rounds_in_the_more_menu(visitor, in_db):
     assert '<li><a href="/rounds">评定</a></li>' in page
 
 
-def test_members_more_page_is_personal_and_starts_with_the_large_font_switch(visitor):
+def test_more_page_shows_a_member_their_own_details_and_the_large_font_switch(visitor):
     member = visitor("hebo")
     page = member.open("/more")
     assert re.fullmatch(
@@ -105,7 +105,7 @@ def test_more_menu_has_the_pages_of_the_security_and_audit_administrators(visito
         assert set(visitor(login).open("/more").words.split()) - inspector == words
 
 
-def test_each_tab_opens_a_page_with_the_same_tabs_and_itself_marked(visitor):
+def test_each_tab_opens_a_page_with_the_same_tab_bar_and_that_tab_selected(visitor):
     for login, first_path, labels in (
         ("feng", "/meetings", "会议记录 应开会议 会议任务 工作手册"),
         ("lin", "/meetings", "会议记录 应开会议 会议任务 工作手册 文书模板"),
@@ -123,7 +123,7 @@ def test_each_tab_opens_a_page_with_the_same_tabs_and_itself_marked(visitor):
             assert tabs_of(arrive(person, path)) == expected, (login, path)
 
 
-def test_a_filtered_list_keeps_the_tab_of_its_whole_list(visitor):
+def test_filtered_list_highlights_the_same_tab_as_the_unfiltered_list(visitor):
     office = visitor("lin")
     for path, tab, heading in (
         ("/tasks?rectify=y", "[会议任务]", "整改清单"),
@@ -134,7 +134,7 @@ def test_a_filtered_list_keeps_the_tab_of_its_whole_list(visitor):
         assert (tab in tabs_of(page), page.document.text("h1")) == (True, heading), path
 
 
-def test_appraisal_entry_opens_the_current_stars_with_the_running_round(visitor, in_db):
+def test_appraisal_menu_item_opens_the_stars_page_showing_the_running_round(visitor, in_db):
     in_db(scoring)
     office = visitor("lin")
     assert re.search(r'<a href="/stars"><svg.*?</svg>评定</a>', office.open("/").html)

@@ -49,7 +49,7 @@ LIKELIEST = (
 )
 
 
-def test_the_likeliest_hit_stands_first(groups):
+def test_search_ranks_the_most_likely_hit_first(groups):
     for login, words, group, title in LIKELIEST:
         first = groups(login, words)[0]
         assert (first.name, first.hits[0].title) == (group, title), f"{login}: {words}"
@@ -65,7 +65,7 @@ CALLED = {
 }  # fmt: skip
 
 
-def test_a_unit_is_found_by_what_people_call_it(groups):
+def test_search_finds_a_unit_by_its_informal_names(groups):
     for name, words in CALLED.items():
         for word in words:
             first = groups("lin", word)[0]
@@ -73,7 +73,7 @@ def test_a_unit_is_found_by_what_people_call_it(groups):
             assert name in [unit.short_name for unit in find_units(word)], word
 
 
-def test_words_are_found_that_were_written_without_a_space(found):
+def test_search_splits_words_that_were_typed_without_spaces(found):
     meeting = task_given("东一").meeting
     meeting.sitting.title, month = "党课：农村工作", f"{meeting.day.month}月"
     for words in ("东一党课", "东一支部的党课", "樵东党课", "东一经济合作社党课", "东一联合党支部的党课", f"东一{month}党课", f"{meeting.day.year}年党课"):  # fmt: skip
@@ -81,13 +81,13 @@ def test_words_are_found_that_were_written_without_a_space(found):
         assert "会议" not in found("jie", words), words
 
 
-def test_a_person_is_found_by_a_form_of_address_or_a_question_for_the_phone(found):
+def test_search_finds_a_person_despite_an_honorific_or_the_word_for_phone(found):
     for words in ("老温", "温家兴电话", "温家兴 电话", "温家兴的联系电话", "温支书", "东一书记的电话"):
         assert found("lin", words)["人"][0] == "温家兴", words
     assert next(iter(found("lin", "东二书记").items())) == ("单位", ["东二"]), "nobody holds the post"
 
 
-def test_a_letter_alone_finds_only_names_that_begin_with_it(groups):
+def test_single_letter_search_finds_only_names_starting_with_that_letter(groups):
     hits = [hit for group in groups("hebo", "w") for hit in group.hits]
     assert {hit.title for hit in hits} >= {"温家兴"}
     assert [hit.title for hit in hits if " w" not in f" {hit.names}"] == []
@@ -122,7 +122,7 @@ def test_search_reveals_only_the_public_details_of_an_outreach_event(groups, fou
     assert found("hebo", "反诈") == {}
 
 
-def test_judges_are_found_by_those_who_read_every_panel(groups):
+def test_search_shows_judges_only_to_users_who_may_read_every_panel(groups):
     judge = planned(title="2025年经济社党群服务站星级评定").judges[1]
     name = judge.name
     for login in ("lin", "chen"):
@@ -132,7 +132,7 @@ def test_judges_are_found_by_those_who_read_every_panel(groups):
         assert "评委" not in str(groups(login, name)), login
 
 
-def test_pages_are_found_by_what_people_call_them(found):
+def test_search_finds_pages_by_everyday_synonyms(found):
     for words, label in (("改密码", "我的账号"), ("花名册", "党员名单"), ("评委", "各轮评定"), ("请假", "日程")):
         assert label in found("lin", words)["页面"], words
     assert found("hebo", "路灯") == {"页面": ["反映一件事"]}

@@ -77,7 +77,7 @@ def group(monkeypatch) -> Iterator[Group]:
         thread.join()
 
 
-def test_a_message_arrives_as_it_was_written(group):
+def test_robot_receives_the_message_title_and_body_unchanged(group):
     send(ROBOT, "标题", "内容")
     assert group.received == [({"key": "Key-1"}, {"msgtype": "text", "text": {"content": "标题\n内容"}})]
 
@@ -149,7 +149,7 @@ def test_long_message_is_cut_to_the_byte_limit_at_a_line_break():
     assert shorten_to_octets("长" * 33, 99) == "长" * 33
 
 
-def test_a_test_message_says_what_each_channel_answers(app, group, visitor):
+def test_sending_a_test_message_shows_the_response_of_each_channel(app, group, visitor):
     keeper = visitor("axi")
     assert "发送测试消息" not in keeper.open("/system")
     assert "还没有设置 channel_urls" in keeper.open(keeper.post("/system/messages/test").location)

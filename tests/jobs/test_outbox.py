@@ -92,7 +92,7 @@ def test_message_refused_late_in_the_evening_is_retried_in_the_morning(one_chann
     assert message().due_at == at_hour(soon(2), 7)
 
 
-def test_of_two_channels_only_the_one_that_refused_is_asked_again(two_channels):
+def test_message_is_retried_only_on_the_channel_that_refused_it(two_channels):
     two_channels.answers["two://"] = lambda: len(two_channels.sent) > 2
     put()
     assert sent_now() == (MessageState.WAITING, "通知渠道没有接受这条消息")
@@ -107,7 +107,7 @@ def test_a_message_that_may_have_arrived_is_not_sent_again(two_channels):
     assert not send_next_message()
 
 
-def test_with_an_unknown_address_or_without_apprise_a_message_waits(context, monkeypatch):
+def test_message_waits_if_the_channel_url_is_unknown_or_apprise_is_missing(context, monkeypatch):
     stand_in(monkeypatch, "nonsense")
     put()
     assert sent_now() == (MessageState.WAITING, "channel_urls 中有不认识的地址")

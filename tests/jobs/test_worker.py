@@ -123,7 +123,7 @@ def test_failing_job_is_rolled_back_and_retried_with_backoff_until_it_fails(monk
     assert "in writes_and_fails" in caplog.text, "the traceback"
 
 
-def test_a_job_that_kills_the_worker_holds_up_no_other_and_is_given_up(monkeypatch, tmp_path):
+def test_job_that_kills_the_worker_is_abandoned_without_blocking_other_jobs(monkeypatch, tmp_path):
     given_up = []
     monkeypatch.setitem(handlers, "test.killer", lambda name: never_ends(tmp_path / name))
     monkeypatch.setitem(give_up_hooks, "test.killer", lambda name: given_up.append(name))
@@ -184,7 +184,7 @@ def test_a_job_that_another_worker_finished_meanwhile_changes_nothing(in_db):
 
 
 @pytest.mark.both_engines
-def test_a_second_worker_takes_over_when_the_first_is_dead_or_has_ended():
+def test_second_worker_gets_the_lock_only_after_the_first_dies_or_releases_it():
     at = now()
     assert hold_lock("first", at)
     assert not hold_lock("second", at + DEAD_AFTER - timedelta(seconds=1))
@@ -197,7 +197,7 @@ def test_a_second_worker_takes_over_when_the_first_is_dead_or_has_ended():
     assert hold_lock("first", dead + timedelta(seconds=1))
 
 
-def test_the_lock_is_read_again_before_it_is_taken(monkeypatch):
+def test_worker_rechecks_the_lock_before_taking_it(monkeypatch):
     assert hold_lock("first", now())
     monkeypatch.setattr(lock, "first_then_rollback", lambda _: None)  # it was free a moment ago
     assert not hold_lock("second", now())
@@ -210,7 +210,7 @@ def test_a_clock_set_back_does_not_keep_a_dead_worker_alive():
 
 
 @pytest.mark.both_engines
-def test_of_two_workers_that_start_together_one_gets_the_lock(app):
+def test_only_one_of_two_concurrent_workers_gets_the_lock(app):
     start = Barrier(2)
 
     def come(name: str) -> bool:
@@ -237,7 +237,7 @@ def working(app):
 
 
 @pytest.mark.both_engines
-def test_a_long_job_keeps_the_lock_by_its_heartbeat(app, monkeypatch):
+def test_heartbeat_keeps_the_worker_lock_during_a_long_job(app, monkeypatch):
     """Backups of many files last longer than a worker may be silent."""
     monkeypatch.setattr(lock, "DEAD_AFTER", timedelta(seconds=0.2))
     began, may_end = Event(), Event()

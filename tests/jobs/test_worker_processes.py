@@ -30,7 +30,7 @@ def test_the_worker_stops_at_sigterm_and_gives_up_its_lock(app, context, tmp_pat
     assert (output_file.read_text("utf-8"), worker_lock()) == ("", None)
 
 
-def test_the_worker_stops_at_sigterm_while_it_waits_for_the_preparation(context, tmp_path):
+def test_worker_stops_at_sigterm_while_still_waiting_for_start_up(context, tmp_path):
     sign = tmp_path / "waiting"
     process = forked(lambda: processes.work_in_process(SimpleNamespace(recv=lambda: never_ends(sign))))
     assert exit_code_after_sigterm(process, sign.exists) == 0

@@ -17,7 +17,7 @@ from xiqiao.core.db import db
 
 
 class TestTwoMarksOfOneIndicator:
-    def test_own_taps_in_quick_succession_are_no_conflict(self, gu, house):
+    def test_quick_successive_taps_by_one_judge_cause_no_conflict(self, gu, house):
         """The second tap comes after the mark was stored and before the page has the answer."""
         gu.page.evaluate("""() => {
             const marks = window.xiqiao.marks, settle = marks.settle;
@@ -51,7 +51,7 @@ class TestTwoMarksOfOneIndicator:
         assert answer == 409
         assert marks_of(house.app) == {"公开栏": "2", "无障碍与适老": "B"}
 
-    def test_an_older_mark_asks_before_it_replaces_a_newer_one(self, gu, walker, house):
+    def test_offline_mark_needs_confirmation_before_overwriting_a_newer_mark(self, gu, walker, house):
         """The newer mark has the value that the phone tried to send before."""
         desk = walker("gu")
         desk.open("/sheets/1")

@@ -5,7 +5,7 @@ from tests.pictures import behind_door, demonstration, take_pictures
 from xiqiao.demo.entrance_views import DOORS
 
 
-def test_each_demo_door_leads_to_a_readable_page_where_its_job_can_be_done(browser, tmp_path):
+def test_each_demo_sign_in_button_leads_to_a_readable_and_usable_page(browser, tmp_path):
     with demonstration() as address:
         for door in DOORS:
             with behind_door(browser, address, f"{door.role[1]}:") as page:

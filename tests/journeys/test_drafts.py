@@ -52,7 +52,7 @@ def test_a_draft_is_offered_to_its_writer_until_it_is_submitted_or_discarded(wal
     feng.comes_true(NONE)
 
 
-def test_a_refused_form_is_not_offered_as_a_draft_too(walker):
+def test_form_shown_again_with_errors_does_not_offer_its_own_draft(walker):
     """The server returns name and phone in another spelling than typed. A draft restores radio buttons, too."""
     feng = walker("feng").open("/members/enrol/4")
     feng.fill("姓名", "李　明")
@@ -68,7 +68,7 @@ def test_a_refused_form_is_not_offered_as_a_draft_too(walker):
     expect(feng.field("姓名")).to_have_value("李明")
 
 
-def test_saved_roll_leaves_no_draft_though_it_is_redrawn_with_other_suggestions(walker, house):
+def test_saving_attendance_leaves_no_draft_even_if_the_suggestions_change(walker, house):
     with house.app.app_context():
         earlier = ready("东一", day=ago(3))
         next(line for line in earlier.attendance if line.absence).absence = AbsenceReason.WORK_AWAY

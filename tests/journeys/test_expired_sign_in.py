@@ -71,7 +71,7 @@ def test_late_401_response_does_not_end_the_new_session(walker, house):
     feng.sees("已提交，党建办答复后会显示在这里。")
 
 
-def test_a_form_refused_in_place_keeps_title_focus_and_text(walker):
+def test_validation_error_gets_the_focus_and_prefixes_the_page_title(walker):
     lin = walker("lin")
     lin.open("/suggestions/1")
     lin.fill("答复", "   ")

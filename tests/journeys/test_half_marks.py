@@ -69,7 +69,7 @@ def test_marks_entered_while_the_page_loads_stay(gu, house):
     assert marks_of(house.app) == {"站点标识": "0.5", "无障碍与适老": "C"}
 
 
-def test_a_survey_is_saved_with_all_its_figures_only(gu, house):
+def test_survey_mark_is_saved_only_when_all_its_figures_are_entered(gu, house):
     entry(gu, "满意度").fill("8")
     line(gu, HALF)
     expect(state(gu, "满意度")).to_have_text("没有填完，没有的填 0")

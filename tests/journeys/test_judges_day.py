@@ -97,7 +97,7 @@ def test_day_page_works_offline_after_a_browser_restart_on_plain_http(browser, h
     assert len(house.ask(select(Photograph.id))) == 1, "before the sheet was handed in"
 
 
-def test_the_judge_sees_each_total_the_next_station_and_the_end_of_the_day(walker, house):
+def test_submitting_a_sheet_shows_its_total_and_the_next_station_or_a_summary(walker, house):
     prepare(house.app, *SHORT)
     gu = walker("gu", size=PHONE).open("/sheets/day#s2")
     rate(gu.page)
@@ -152,7 +152,7 @@ SLOW_MARKS = """async () => {
 }"""
 
 
-def test_a_redraw_begun_before_the_submission_does_not_reopen_the_sheet(walker, house):
+def test_slow_page_refresh_does_not_reopen_a_sheet_submitted_meanwhile(walker, house):
     prepare(house.app, *SHORT)
     gu = walker("gu", size=PHONE)
     gu.page.clock.install(time=0)
@@ -201,7 +201,7 @@ def test_in_a_secure_context_the_page_opens_offline_too(walker, house):
     calm(gu)
 
 
-def test_marks_refused_before_the_sign_in_are_sent_after_it(walker, house):
+def test_marks_rejected_by_an_expired_session_are_resent_after_signing_in(walker, house):
     """The browser was closed and has lost its session. The refusal arrives after the judge has signed in, here or in another
     window. Nobody is asked to press again, which would change the mark."""
     prepare(house.app, *SHORT)
@@ -225,7 +225,7 @@ def test_marks_refused_before_the_sign_in_are_sent_after_it(walker, house):
     assert marks_of(house.app) == {"场所面积与安全": "0", "站点标识": "0"}
 
 
-def test_a_mark_changed_elsewhere_is_seen_before_the_sheet_is_handed_in(walker, house):
+def test_submission_is_stopped_to_show_a_mark_changed_on_another_device(walker, house):
     prepare(house.app, *SHORT)
     phone_user, desk_user = (walker("gu", size=PHONE).open("/sheets/day#s1") for _ in range(2))
     rate(phone_user.page)
@@ -321,7 +321,7 @@ def test_sheet_can_be_submitted_after_a_rubric_figure_changed(walker, house, lin
     calm(judge)
 
 
-def test_only_tested_browsers_are_promised_sheets_without_a_network(walker, house):
+def test_day_page_promises_offline_use_only_in_tested_browsers(walker, house):
     prepare(house.app, *SHORT)
     android = "Mozilla/5.0 (Linux; Android 12{}) AppleWebKit/537.36 (KHTML, like Gecko) {}Chrome/111.0.0.0 Mobile Safari/537.36{}"
     for agent, words in (

@@ -66,7 +66,7 @@ def is_named(phone, name):
     expect(phone.page.get_by_role("link", name="退出")).to_be_in_viewport(ratio=1)
 
 
-def test_a_shared_phone_says_whose_sheet_it_shows_and_keeps_waiting_marks_apart(phone, slips, house):
+def test_shared_phone_keeps_the_unsent_marks_of_two_judges_separate(phone, slips, house):
     tap(phone, "无障碍与适老", "A")
     line(phone, "已保存")
     house.server.app = without_marks(house.app)
@@ -101,7 +101,7 @@ def test_a_shared_phone_says_whose_sheet_it_shows_and_keeps_waiting_marks_apart(
     assert marks_of(house.app, "mai") == {"无障碍与适老": "C"}
 
 
-def test_the_offline_copy_follows_the_slip_that_was_scanned_last(phone, slips, house):
+def test_day_page_switches_to_the_judge_whose_slip_was_scanned_last(phone, slips, house):
     scan(phone, slips["gu"], "顾明德")
     phone.open(slips["mai"]).sees("现在是顾明德在用")
     house.server.app = without_marks(house.app, "/day/marks")  # a cached page cannot learn that it is another's
@@ -124,7 +124,7 @@ def test_signing_out_keeps_unsent_marks_if_the_device_store_is_unreadable(phone,
     assert marks_of(house.app) == {"站点标识": "0"}
 
 
-def test_sheet_waits_while_outside_scoring_is_off_or_the_round_is_stopped(phone, house):
+def test_marks_stay_queued_while_outside_scoring_is_off_or_the_round_is_stopped(phone, house):
     switch(house, False)
     rate(phone.page)
     card(phone, "站点标识").locator("input[type=file]").set_input_files(noisy_photograph(1, (200, 250)))

@@ -75,7 +75,7 @@ def test_photographs_taken_without_a_network_arrive_once_after_the_marks(walker,
     gu.step("page")
 
 
-def test_a_device_without_space_says_so_and_loses_no_mark(gu, house):
+def test_full_device_reports_an_unsaved_photograph_but_still_saves_the_mark(gu, house):
     gu.page.evaluate("() => { xiqiao.photographs.put = () => Promise.reject(new Error('full')); }")
     tap(gu, "公开栏", "−1")
     choose(gu, "公开栏", noisy_photograph(1, SMALL))

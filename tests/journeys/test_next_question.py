@@ -27,7 +27,7 @@ def clerk_of(house):
 
 
 @pytest.mark.parametrize("size", [PHONE, "1280x720"])
-def test_vote_is_on_the_first_screen_and_its_result_replaces_the_button(walker, house, size):
+def test_vote_button_needs_no_scrolling_and_is_replaced_by_the_result(walker, house, size):
     answered(clerk_of(house)).press("此外都没有")
     feng = walker("feng", size=size).open("/meetings/1/minutes")
     button = feng.page.get_by_role("button", name="记为党员大会决议")
@@ -45,7 +45,7 @@ def test_vote_is_on_the_first_screen_and_its_result_replaces_the_button(walker, 
     feng.step("entered")
 
 
-def test_double_tap_answers_one_question_and_the_rows_keep_their_places(walker, house):
+def test_double_tap_answers_only_one_question_and_does_not_shift_the_rows(walker, house):
     clerk_of(house)
     feng = walker("feng", size=PHONE).open("/meetings/1/minutes")
     button = feng.page.locator("#ask-place").get_by_role("button", name="祠堂").first

@@ -47,7 +47,7 @@ def test_custom_points_can_be_entered_offline(walker, house):
     assert float(sum(house.ask(select(Mark.points).where(Mark.is_current)))) == 90.15
 
 
-def test_sheet_of_fifteen_indicators_takes_one_tap_each_plus_two(walker, house):
+def test_sheet_with_fifteen_indicators_is_scored_with_one_tap_per_indicator(walker, house):
     rows = [(f"第{number:02}项", 10 if number < 5 else 5, CRITERIA[number % 5]) for number in range(15)]
     prepare(house.app, *read_lines(*rows[:5], *((title, most, CRITERIA[0]) for title, most, _ in rows[5:])))
     gu = walker("gu", size=PHONE).open("/sheets/day")

@@ -11,7 +11,7 @@ from xiqiao.appraisal.sheets.models import ScoreSheet
 
 
 class TestScoring:
-    def test_each_kind_of_indicator_takes_one_tap_and_so_does_a_reason(self, gu, house):
+    def test_each_kind_of_mark_and_its_reason_can_be_entered_with_one_tap(self, gu, house):
         gu.step("empty")
         for title in ("场所面积与安全", "功能布置"):  # one that has to wait is passed over
             gu.follow("下一未评项")
@@ -56,7 +56,7 @@ class TestScoring:
 
 
 class TestWithoutANetwork:
-    def test_an_expired_sign_in_keeps_marks_for_their_judge(self, gu, house):
+    def test_unsent_marks_are_kept_for_their_judge_when_the_session_expires(self, gu, house):
         """Somebody else uses the tablet before the judge signs in again."""
         house.end_sessions("gu")
         tap(gu, "无障碍与适老", "B")

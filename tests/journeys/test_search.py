@@ -26,7 +26,7 @@ def test_search_waits_for_whole_words_and_enter_opens_the_first_hit(walker):
     expect(found).to_contain_text("温家兴")
 
 
-def test_enter_after_esc_opens_all_hits(walker):
+def test_pressing_escape_then_enter_opens_the_full_search_page(walker):
     lin = walker("lin").open("/")
     lin.page.keyboard.press("/")
     with lin.without_network():

@@ -45,7 +45,7 @@ def test_button_shows_progress_at_once_and_ignores_a_second_press(walker, house)
         assert asked.count(f"{house.address}{path}") == 1, (name, asked)
 
 
-def test_browser_back_returns_to_the_page_with_the_pressed_button(walker, house):
+def test_browser_back_after_a_form_submission_returns_to_the_forms_page(walker, house):
     (hebo,) = house.ask(select(Account.member_id).where(Account.login == "hebo"))
     feng = walker("feng").open(f"/members/{hebo}")
     name = feng.page.locator("h1").inner_text()

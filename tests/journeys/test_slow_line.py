@@ -32,7 +32,7 @@ def test_uploads_resume_after_a_network_failure(walker, house):
         assert [each.file.name for each in loaded(key).files] == ["签到表.pdf", "IMG_0001.jpg"]
 
 
-def test_pressing_again_after_a_lost_answer_saves_once(walker, house):
+def test_resubmitting_a_form_after_a_lost_response_saves_only_once(walker, house):
     """The login page of a foreign network answers, then a proxy; then the answer is lost after the server did its work."""
     with house.app.app_context():
         key = task_given("东一").id

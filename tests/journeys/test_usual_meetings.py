@@ -168,7 +168,7 @@ def test_a_plain_meeting_takes_nine_clicks_and_no_typing(walker):
     feng.sees("待温家兴确认")
 
 
-def test_twelve_of_fifty_are_ticked_as_absent_on_a_phone(walker, house):
+def test_recorder_can_mark_twelve_of_fifty_members_absent_on_a_phone(walker, house):
     names = [
         f"{family}{given}"
         for family in "赵钱孙吴郑"

@@ -111,7 +111,7 @@ def test_an_unsaved_vote_or_task_stops_the_submission(feng, stored):
     feng.sees("已提交")
 
 
-def test_an_open_conflict_stops_the_signature(feng, house, record, stored):
+def test_unresolved_edit_conflict_blocks_signing_the_record(feng, house, record, stored):
     with house.app.app_context():
         item = loaded(record).sitting.items[-1]
         item.text = "别人写的。"

@@ -66,7 +66,7 @@ def test_a_menu_closes_by_escape_or_a_click_beside_it(walker, house):
     expect(menu).to_have_count(0)
 
 
-def test_focus_follows_what_was_opened_and_saved(walker, house):
+def test_focus_moves_to_an_opened_vote_form_and_then_to_the_saved_votes(walker, house):
     with house.app.app_context():
         record = ready("东一").id
         db.session.commit()
@@ -83,7 +83,7 @@ def test_focus_follows_what_was_opened_and_saved(walker, house):
     expect(feng.page.locator("#votes").get_by_role("heading", name="表决", exact=True)).to_be_focused()
 
 
-def test_one_key_leads_from_a_ticked_row_to_the_buttons(walker):
+def test_tab_from_a_ticked_row_reaches_a_skip_link_to_the_bulk_actions(walker):
     feng = walker("feng").open("/calendar/manage")
     assert feng.page.evaluate(COVERED) == []
     feng.page.locator(".do-rows input").nth(2).press("Space")

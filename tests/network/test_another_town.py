@@ -171,7 +171,7 @@ def working_day(app, days):
         return next_working_day(soon(days), known_days()).day
 
 
-def test_a_list_of_another_town_asks_for_the_name_and_is_read_again(app):
+def test_importing_another_towns_unit_list_offers_to_rename_the_town(app):
     clerk = Clerk(app)
     clerk.sign_in_as("dangjian")
     path = uploaded(clerk, (LISTS / "units-of-another-town.xlsx").read_bytes(), "units")
@@ -190,7 +190,7 @@ def test_a_list_of_another_town_asks_for_the_name_and_is_read_again(app):
         assert db.session.scalars(all_units()).first().name == "中共江州市滨湖区青河街道工作委员会"
 
 
-def test_town_name_needs_its_level_and_the_default_can_be_confirmed(app):
+def test_town_name_form_requires_a_level_suffix_and_accepts_the_default_name(app):
     clerk = Clerk(app)
     clerk.sign_in_as("dangjian")
     assert "请写到“镇”" in clerk.fill_in("/first-week/town", short_name="白沙", status=422)

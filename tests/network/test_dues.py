@@ -70,7 +70,7 @@ def test_well_kept_or_functional_branch_shows_no_open_issues(visitor, in_db):
         assert "需要办理" not in visitor("lin").open(f"/units/{key}")
 
 
-def test_terms_are_announced_to_the_office_and_to_their_own_units(visitor, in_db):
+def test_due_elections_are_shown_to_the_office_and_to_the_units_concerned(visitor, in_db):
     with in_db:
         db.session.execute(update(Term).values(due_on=ago(-1000)))
         elect(unit("东二"), date(2026, 4, 1), ago(1))

@@ -69,14 +69,14 @@ CONFIRMED = [
 
 
 @pytest.mark.both_engines
-def test_a_probationer_is_full_from_the_day_of_confirmation_and_party_age_counts_from_then(empty_branch):
+def test_figures_count_full_membership_and_party_age_from_the_confirmation_date(empty_branch):
     for joined, confirmed, on, standing, band in CONFIRMED:
         enrol("何转正", short="西二", birth="1950-01-01", joined=joined, confirmed=confirmed, since="2021-01-01")
         assert [(cell.standing, cell.party_age) for cell in figures("西二", D(on)).cells] == [(standing, band)], on
         db.session.rollback()
 
 
-def test_a_fact_changes_the_figures_from_its_first_day_to_its_last_unless_it_is_withdrawn(empty_branch):
+def test_fact_affects_the_figures_only_between_its_start_and_end_dates(empty_branch):
     member, days = enrol("何变动", short="西二"), [ago(9), ago(8), ago(7), ago(6)]
     for kind, until, values, counts in [
         (K.DIED, None, {}, [1, 0, 0, 0]),
@@ -91,7 +91,7 @@ def test_a_fact_changes_the_figures_from_its_first_day_to_its_last_unless_it_is_
     assert [figures("西二", on).hosted for on in days] == [0, 1, 1, 0]
 
 
-def test_members_and_branches_are_counted_where_they_were_that_day(empty_branch):
+def test_figures_count_members_and_branches_where_they_belonged_on_that_date(empty_branch):
     transfer(enrol("何转接"), "西二", 9)
     move(unit("西二"), "樵东村", ago(5))
     assert [figures("西二", ago(days)).people() for days in (10, 9)] == [0, 1]

@@ -139,7 +139,7 @@ def test_figures_agree_with_the_roll_of_every_unit_on_every_day(context, seed):
         assert town.hosted == sum(line.standing is RollStanding.HOSTED for line in roll(unit("西樵镇"), on))
 
 
-def test_every_table_adds_up_to_the_members(context):
+def test_each_figures_table_sums_to_the_total_number_of_members(context):
     population(random.Random(7), 60)
     census = figures("西樵镇", D("2026-07-01"))
     for _, rows, _ in tables(census)[1:]:

@@ -8,7 +8,7 @@ from xiqiao.core.clock import today
 from xiqiao.network.settings import AGE_BANDS
 
 
-def test_each_figure_links_to_a_list_of_as_many_names(visitor):
+def test_each_figure_links_to_a_list_with_that_number_of_people(visitor):
     office = visitor("lin")
     page = office.open("/units/1/figures?on=2026-6-30")
     links = re.findall(r'href="(/units/1/figures/people[^"]*)">(\d+)<', page.html.replace("&amp;", "&"))
@@ -18,7 +18,7 @@ def test_each_figure_links_to_a_list_of_as_many_names(visitor):
         assert office.open(path).html.count('<th role="rowheader"') == int(number), path
 
 
-def test_a_leader_reads_figures_without_names_and_a_village_only_its_own(visitor):
+def test_leaders_see_figures_without_names_and_villages_see_only_their_own(visitor):
     assert "/figures/people" not in visitor("chen").open("/units/1/figures")
     assert "/figures/people" in visitor("liang").open("/units/4/figures")
     visitor("liang").open("/units/6/figures", status=403)
@@ -40,7 +40,7 @@ def test_people_list_is_titled_by_its_filters(visitor):
     assert "周外来" in visitor("lin").open("/units/1/figures/people?on=2026-6-30&flow=hosted")
 
 
-def test_the_figures_of_the_town_need_few_statements(visitor, statements):
+def test_town_figures_need_at_most_ten_sql_queries(visitor, statements):
     office = visitor("lin")
     for path in ("/units/1/figures", "/units/1/figures/people"):
         office.open(path)

@@ -41,7 +41,7 @@ def test_guests_and_people_who_left_do_not_wait_for_activation(app):
         assert (waiting_accounts_by_unit(), setup_steps(today())[-1].is_done) == ([], True)
 
 
-def test_empty_installation_has_only_the_name_step_done_and_no_group_step(app):
+def test_empty_installation_has_only_the_first_of_seven_setup_steps_done(app):
     with app.test_request_context():
         db.session.execute(update(Unit).values(ended_on=today(), ending="dissolved"))
         db.session.execute(NEVER_ACTIVATED)
@@ -56,7 +56,7 @@ def test_the_system_administrator_prints_the_slips_of_a_units_waiting_accounts(v
     assert [name in slips for name in ("何炳坤", "麦小苗", "冯月好")] == [True, True, False]
 
 
-def test_each_main_job_names_what_it_lacks_and_only_the_office_gets_its_button(visitor):
+def test_setup_page_shows_what_each_main_job_lacks_with_buttons_for_the_office(visitor):
     words = visitor("lin").open("/first-week").words
     assert re.search(
         "已开始 主题党日日历 未开始 会议记录 还差第一份记录。 记录会议.*星级评定 还差考评表.*发起评定", words
@@ -64,7 +64,7 @@ def test_each_main_job_names_what_it_lacks_and_only_the_office_gets_its_button(v
     assert "还差第一份记录。请党建办办理。" in visitor("axi").open("/first-week").words
 
 
-def test_a_branch_has_a_clerk_if_a_role_there_or_above_covers_it(app):
+def test_branch_counts_as_having_a_clerk_if_its_village_has_one(app):
     def step():
         return next(step for step in setup_steps(today()) if "文书" in step.title)
 

@@ -23,14 +23,14 @@ def test_name_within_drops_the_village_only_from_numbered_branches(name, village
     assert name_within(name, village) == expected
 
 
-def test_a_former_address_leads_to_the_unit_and_an_unknown_unit_is_not_found(visitor):
+def test_former_unit_url_redirects_and_an_unknown_unit_returns_404(visitor):
     hebo = visitor("hebo")
     assert hebo.open(f"/network/{VILLAGE}/below", status=303).location == f"/units/{VILLAGE}"
     for path in ("/units/999999", "/network/999999/below", "/units/99999999999999999999"):
         hebo.open(path, status=404)
 
 
-def test_a_search_lists_its_units_with_few_statements_or_says_that_there_are_none(visitor, statements):
+def test_unit_search_lists_matching_units_with_few_sql_statements(visitor, statements):
     hebo = visitor("hebo")
     assert "没有找到名称里有" in hebo.open("/network?words=没有这个村")
     with statements() as seen:
@@ -40,7 +40,7 @@ def test_a_search_lists_its_units_with_few_statements_or_says_that_there_are_non
     assert "西樵镇 / 樵东村" not in page, "the town is above all and not repeated"
 
 
-def test_a_dissolved_unit_leaves_the_tree_but_keeps_its_page_and_its_place_in_its_parents_history(visitor, in_db):
+def test_dissolved_unit_leaves_the_tree_but_its_page_stays_linked_from_its_parent(visitor, in_db):
     with in_db:
         end(branch("东九", "樵东村"))
         path = f"/units/{unit('东九').id}"

@@ -50,7 +50,7 @@ def test_new_term_ends_the_previous_term_one_day_earlier():
     assert other in terms_of(other.unit_id)
 
 
-def test_an_election_is_announced_half_a_year_before_and_when_overdue():
+def test_election_reminder_starts_six_months_ahead_and_stays_while_overdue():
     for short in ("机关二支部", "已撤销"):
         elect(place := branch(short, "西樵镇", UnitKind.ORGAN_BRANCH), date(2023, 3, 1), date(2026, 9, 1))
     place.ended_on, place.ending = MARCH, Ending.DISSOLVED

@@ -68,7 +68,7 @@ def test_unit_finder_matches_common_spellings_of_a_name():
             assert names(finder.find(word).units) == short, word
 
 
-def test_numbers_up_to_99_are_read_as_words():
+def test_unit_name_normalisation_spells_out_numbers_up_to_99():
     assert [normalised_name(name) for name in ("第12支部", "101厂", "门第")] == ["十二支部", "101厂", "门第"]
 
 

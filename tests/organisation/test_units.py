@@ -79,7 +79,7 @@ def test_invalid_values_are_refused_when_creating_or_changing_a_unit():
     assert_refused("先撤销党小组", change, organ, form=UnitForm.GENERAL_BRANCH)
 
 
-def test_a_branch_with_groups_may_become_a_joint_one_and_still_has_members():
+def test_branch_with_groups_can_be_changed_to_a_joint_branch():
     change(place := unit("东一"), form=UnitForm.JOINT_BRANCH)
     assert states_of(place)[0].form is UnitForm.JOINT_BRANCH
     assert (place.is_branch, unit("樵东村").is_branch) == (True, False)
@@ -129,7 +129,7 @@ def test_move_takes_subunits_along_and_keeps_the_earlier_history(office):
     )
 
 
-def test_a_branch_with_affiliations_does_not_become_functional():
+def test_branch_with_affiliated_members_cannot_become_functional():
     place = branch("樵园雅居", "樵园社区", UnitKind.RESIDENTIAL_BRANCH)
     member = member_of(place)
     assert_refused("1 名党员的组织关系在这里", change, place, is_functional=True, since=today(), basis=BASIS)
@@ -151,7 +151,7 @@ def test_unit_tree_is_limited_to_eight_levels():
     assert_refused("最多设 8 级", branch, "机关太深", top, UnitKind.ORGAN_BRANCH)
 
 
-def test_the_sizes_of_branches_are_those_of_the_regulation():
+def test_default_branch_size_limits_match_the_regulation():
     assert [in_force(rule) for rule in (BRANCH_LEAST, COMMITTEE_FROM, BRANCH_MOST)] == [3, 7, 50]
 
 

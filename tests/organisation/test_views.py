@@ -82,7 +82,7 @@ def test_edit_form_rewrites_history_unless_a_start_date_is_given(visitor, in_db)
     assert "批复" in person.open(f"/units/{BRANCH}").words.partition("沿革")[2]
 
 
-def test_a_branch_is_moved_to_another_village_from_a_day_on(visitor, in_db):
+def test_move_form_moves_a_branch_to_another_village_from_the_chosen_date(visitor, in_db):
     person, path = visitor("lin"), f"/units/{BRANCH}/move"
     assert (
         "请选择 樵东村 樵西村 樵园社区 樵泰社区 樵乐社区 山根社区 东碧社区 西樵社区 从哪天起" in person.open(path).words

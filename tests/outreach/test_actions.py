@@ -22,7 +22,7 @@ def test_successor_team_inherits_the_end_date_unless_that_is_today(context, days
     assert (series.since, series.until) == (soon(1), last_day if days_left else None)
 
 
-def test_a_theme_needs_teams_and_reaches_all_of_them(context):
+def test_outreach_theme_requires_a_team_and_invites_every_team(context):
     with pytest.raises(RuleBroken, match="还没有驻点团队"):
         themed()
     arranged()

@@ -27,7 +27,7 @@ def team(in_db):
     return in_db(lambda: arranged().id)
 
 
-def test_a_note_becomes_a_matter_that_leads_back_to_it(visitor, in_db, team):
+def test_matter_created_from_a_note_links_back_to_the_note(visitor, in_db, team):
     chen, wen = visitor("chen"), visitor("wen")
     assert f'href="{TO_MATTER}"' in chen.open(chen.fill_in(NEW_NOTE, note=HEARD).location)
     page = chen.open(TO_MATTER)
@@ -40,14 +40,14 @@ def test_a_note_becomes_a_matter_that_leads_back_to_it(visitor, in_db, team):
     assert "已经转为事项" in chen.post(f"{NOTE}/withdrawal", status=409)
 
 
-def test_a_team_member_who_may_not_read_the_matter_returns_to_the_village(visitor, in_db):
+def test_team_member_is_redirected_to_the_village_if_the_new_matter_is_unreadable(visitor, in_db):
     in_db(lambda: (arranged(names=["何炳坤"]), heard(by="hebo")))
     hebo = visitor("hebo")
     assert not hebo.open(f"{TO_MATTER}?track=project").form(TO_MATTER)["fields"]["text"], "projects have more readers"
     assert hebo.fill_in(TO_MATTER).location == VILLAGE
 
 
-def test_a_note_is_read_by_the_team_the_village_and_the_office_alone(visitor, in_db, team):
+def test_only_the_team_the_village_and_the_office_can_read_a_note(visitor, in_db, team):
     in_db(heard)
     for login in ("chen", "liang", "wen", "zhou"):
         assert HEARD in visitor(login).open(VILLAGE), login
@@ -66,7 +66,7 @@ def test_an_empty_or_future_note_is_refused(visitor, team):
     assert "走访日期不能在今天以后。" in chen.fill_in(NEW_NOTE, status=422, note=HEARD, made_on=soon(1))
 
 
-def test_the_village_adds_to_a_note_of_the_team_and_rewrites_nothing(visitor, in_db, team):
+def test_village_can_append_to_a_teams_note_but_cannot_rewrite_it(visitor, in_db, team):
     chen, wen = visitor("chen"), visitor("wen")
     chen.fill_in(NEW_NOTE, note=HEARD)
     assert f'href="{NOTE}">补充</a>' in wen.open(VILLAGE)
@@ -91,7 +91,7 @@ def test_a_note_is_deleted_by_its_writer_until_others_have_added_to_it(visitor, 
     assert "不能删除" in chen.post(f"{path}/withdrawal", status=409)
 
 
-def test_the_village_offers_to_end_the_visits_of_its_team_once(visitor, team):
+def test_village_page_hides_the_end_visits_link_once_an_end_date_is_set(visitor, team):
     zhou, path = visitor("zhou"), f"/calendar/series/{team}/end"
     assert f'href="{path}"' in zhou.open(VILLAGE)
     zhou.fill_in(path, since=soon(1), reason="团队撤回")
@@ -99,7 +99,7 @@ def test_the_village_offers_to_end_the_visits_of_its_team_once(visitor, team):
     assert "每周二" in zhou.open(VILLAGE), "today is its last day"
 
 
-def test_a_village_gets_its_team_and_day_in_one_form(visitor, in_db):
+def test_one_form_assigns_a_team_and_a_visiting_day_to_a_village(visitor, in_db):
     zhou = visitor("zhou")
     assert "无此人（名册里没有）" in zhou.fill_in(ARRANGEMENT, status=422, team="陈立民\n无此人")
     zhou.fill_in(ARRANGEMENT, team="陈立民 林素芬、周　小敏")
@@ -137,7 +137,7 @@ def test_arrangement_with_zero_duration_or_a_stale_form_is_refused(visitor, team
     zhou.submit(refused, ARRANGEMENT, status=303)
 
 
-def test_the_team_stays_when_its_series_is_changed_in_the_calendar(visitor, in_db, team):
+def test_changing_the_series_in_the_calendar_keeps_its_team(visitor, in_db, team):
     zhou, path = visitor("zhou"), f"/calendar/series/{team}/change"
     zhou.submit(zhou.fill_in(path, status=None, starts="14:00", reason="天黑得早"), path, status=303)
     with in_db:
@@ -157,7 +157,7 @@ def test_theme_page_lists_visits_and_shows_notes_only_to_their_readers(visitor, 
             assert (f"{village}有人接到" in page) is (village in read), (login, village)
 
 
-def test_a_note_belongs_to_the_theme_of_its_day_unless_it_is_kept_apart(visitor, in_db, team):
+def test_note_joins_the_theme_of_its_date_unless_marked_as_separate(visitor, in_db, team):
     in_db(themed)
     chen = visitor("chen")
     assert "反诈宣传" in chen.open(NEW_NOTE)

@@ -57,7 +57,7 @@ def test_place_names_are_unique_within_a_unit(context):
     assert "请恢复使用" in refusal(room)
 
 
-def test_the_log_has_the_topics_of_a_lecturer_but_no_whole_phone(lecturer):
+def test_lecturer_edit_logs_the_topics_and_masks_the_phone(lecturer):
     speaker = lecturer("程晓岚")
     change(speaker, topics=("一", "二", "三"))
     change(speaker, topics=("三", "一"), phone="13900000001")
@@ -73,7 +73,7 @@ def test_dead_or_already_linked_member_is_not_offered_for_a_lecturer(context):
     assert members_to_link(Lecturer(name="谭永福")) == []
 
 
-def test_a_place_is_closed_between_its_first_day_and_a_year_from_now(context):
+def test_closing_date_of_a_place_must_lie_between_its_opening_and_a_year_ahead(context):
     hall = room(opened_on=soon(5))
     assert "才启用" in refusal(shut, hall, 4)
     assert "一年以内" in refusal(shut, hall, 367)
@@ -89,7 +89,7 @@ def test_a_place_is_closed_between_its_first_day_and_a_year_from_now(context):
     assert hall.version == 5
 
 
-def test_places_and_lecturers_are_offered_from_their_first_day_to_their_last(lecturer):
+def test_places_and_lecturers_are_offered_only_while_they_are_in_use(lecturer):
     hall, speaker = room(opened_on=soon(5)), lecturer("程晓岚")
     shut(hall, 9)
     for days, is_open in ((4, False), (5, True), (9, True), (10, False)):

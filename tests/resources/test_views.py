@@ -110,7 +110,7 @@ def test_resource_forms_refuse_invalid_values(visitor):
         assert sentence in lin.fill_in(path, status=422, **values), values
 
 
-def test_everybody_sees_the_photographs_that_the_keepers_of_a_place_add(visitor):
+def test_place_photographs_are_visible_to_all_but_editable_only_by_keepers(visitor):
     wen, mai = visitor("wen"), visitor("mai")
     wen.fill_in("/places/6", "/places/6/files", file=(BytesIO(photograph()), "门口.png"))
     page = mai.open("/places/6")
@@ -177,7 +177,7 @@ def test_a_route_is_entered_stop_by_stop(visitor, read_row):
     assert "2 站" in lin.open(f"/routes/{key}")
 
 
-def test_a_stop_is_edited_and_the_sketch_escapes_what_people_typed(visitor, read_row):
+def test_edited_stop_is_saved_and_its_text_is_escaped_on_the_route_page(visitor, read_row):
     lin = visitor("lin")
     nasty = "<script>alert(1)</script>&\"'"
     values = {"name": nasty, "story": nasty + "故", "teaching": "教", "notes": "注", "next_minutes": 7}
@@ -197,12 +197,12 @@ def test_a_route_has_thirty_stops_at_most(visitor, in_db, read_row):
     assert "最多 30 站" in lin.fill_in(path, name="多", status=422)
 
 
-def test_a_lecturer_links_to_the_member_for_those_who_may_read_the_member(visitor):
+def test_lecturer_page_links_to_the_member_only_for_permitted_readers(visitor):
     for login in ["feng", "jie", "mai"]:
         assert ("党员名册里的资料" in visitor(login).open("/lecturers/1")) == (login == "feng"), login
 
 
-def test_a_lecturer_is_entered_linked_to_a_member_and_unlinked(visitor, read_row):
+def test_lecturer_can_be_created_and_then_linked_to_or_unlinked_from_a_member(visitor, read_row):
     lin = visitor("lin")
     facts = {"name": "谭永福", "unit_id": 5, "introduction": "老书记"}
     typed = {"topics": " 一 \r\n\r\n二\n一", "audiences": ["企业", "校园"], "phone": "139 0000 0001"}
@@ -265,7 +265,7 @@ def test_former_resources_url_redirects_to_places_or_to_the_search(visitor):
     assert hebo.open("/resources?words=东一", status=303).location.startswith("/find?words=")
 
 
-def test_the_search_finds_places_in_use_and_the_shortest_name_first(app):
+def test_place_search_omits_closed_places_and_ranks_short_names_first(app):
     with app.test_request_context():
         assert next(find_places(None, ["樵"])).title == "西樵镇委党校"
         assert not list(find_places(None, ["旧粮仓"]))
@@ -292,6 +292,6 @@ def test_editing_keeps_values_that_are_no_longer_offered(visitor, in_db, read_ro
     assert f"/ {place.name}" not in visitor("lin").open("/routes/2/stops/new")
 
 
-def test_a_stop_is_edited_though_no_place_of_its_unit_is_in_use(visitor, in_db):
+def test_stop_can_be_edited_even_if_all_places_are_closed(visitor, in_db):
     in_db(lambda: db.session.execute(update(Place).values(closed_on=ago(1), closing_reason="装修")))
     visitor("lin").fill_in("/stops/1/edit")

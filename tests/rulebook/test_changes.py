@@ -21,7 +21,7 @@ from xiqiao.rulebook.settings import APPRAISAL_LABEL
 ON = date(2026, 7, 1)
 
 
-def test_rule_in_force_is_the_last_entered_with_the_latest_start_date(context):
+def test_rule_in_force_is_chosen_by_start_date_and_then_by_order_of_entry(context):
     september = date(2026, 9, 1)
     for value, valid_from in (14, september), (10, ON), (12, ON):
         set_rule(SLIP_DAYS, value, valid_from)
@@ -42,7 +42,7 @@ def test_dated_default_value_applies_from_its_own_date(context):
     assert [in_force(yearly, day) for day in (ON - timedelta(days=1), ON)] == [1, 2]
 
 
-def test_changing_only_the_source_is_saved_but_a_repeat_is_refused(context):
+def test_rule_change_with_the_same_value_and_source_is_refused(context):
     set_rule(SLIP_DAYS, 7)
     assert_refused("相同", set_rule, SLIP_DAYS, 7)
 

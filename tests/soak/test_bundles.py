@@ -191,7 +191,7 @@ def score_a_station(judge):
 
 
 @pytest.mark.own_app
-def test_an_office_starts_the_bundle_works_backs_up_and_restores(machine, app, settings, visitor, in_db):
+def test_bundle_can_be_started_used_backed_up_and_restored(machine, app, settings, visitor, in_db):
     port, data = free_port(), machine.folder.with_name("xiqiao-instance")
     with started(machine, port) as output:
         assert output.read_text("utf-8", "replace").count("激活码") == 4

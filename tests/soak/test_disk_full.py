@@ -38,7 +38,7 @@ def limited_pages(app, spare):
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_a_write_on_a_full_disk_keeps_the_text_and_works_again(app, visitor, amount):
+def test_form_keeps_its_text_on_a_full_disk_and_saves_once_there_is_space(app, visitor, amount):
     person = visitor("feng")
     saved = 0
     with limited_pages(app, amount(10, 2000)):

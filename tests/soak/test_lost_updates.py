@@ -90,7 +90,7 @@ def edit_with_version(app, times, go):
     return outcomes
 
 
-def test_an_edit_is_either_saved_or_outdated_never_overwritten(app, amount):
+def test_concurrent_edits_never_overwrite_each_other(app, amount):
     outcomes = sum(in_threads(edit_with_version, app, amount(10, 300)), Counter())
     with app.app_context():
         assert db.session.get_one(Suggestion, 1).version == 1 + outcomes["saved"]

@@ -28,7 +28,7 @@ def trespasser(app):
 
 
 @pytest.mark.own_app
-def test_the_database_itself_refuses_a_write_in_a_get_and_not_in_a_post(trespasser, visitor):
+def test_database_refuses_writes_during_get_requests_but_allows_them_during_post(trespasser, visitor):
     def is_written():
         with trespasser.app_context():
             return db.session.get_one(Suggestion, 1).text == "x"

@@ -75,7 +75,7 @@ def test_write_lock_timeout_returns_503_and_keeps_the_text(app, visitor):
         assert count_of(Suggestion, Suggestion.text == TEXT) == 1
 
 
-def test_pages_do_not_wait_for_their_last_seen_stamp(app, visitor):
+def test_pages_skip_the_last_seen_update_instead_of_waiting_for_the_lock(app, visitor):
     person = visitor("feng")
     age_sessions(app)
     before = seen_at(app)

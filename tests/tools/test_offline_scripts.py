@@ -64,7 +64,7 @@ def run(tmp_path):
     return call
 
 
-def test_archive_is_unpacked_again_only_if_newer_or_the_copy_is_broken(stick, run):
+def test_start_script_unpacks_again_only_for_a_newer_archive_or_a_broken_copy(stick, run):
     folder = stick("old")
     calls, printed = run("sh", folder / "start.sh", "--port", "5002")
     assert (calls, "正在解开" in printed) == (["old run --port 5002"], True)
@@ -115,7 +115,7 @@ def test_install_script_upgrades_and_restores_the_old_program_on_failure(stick, 
     assert "不是本系统的程序" in run("sh", new / "install.sh", tmp_path / "bin", code=1)[1]
 
 
-def test_an_upgrade_stops_and_starts_a_public_service_that_runs(stick, run, tmp_path):
+def test_upgrade_also_restarts_a_running_public_service(stick, run, tmp_path):
     target, new = tmp_path / "opt/xiqiao", stick("new")
     (tmp_path / "public-runs").touch()
     both = ["systemctl stop xiqiao xiqiao-public", "new install --upgrade"]
@@ -124,7 +124,7 @@ def test_an_upgrade_stops_and_starts_a_public_service_that_runs(stick, run, tmp_
     assert run("sh", new / "install.sh", target, code=1)[0] == [*both, "systemctl start xiqiao xiqiao-public"]
 
 
-def test_the_new_program_stays_with_the_upgraded_data_if_only_the_start_fails(stick, run, tmp_path):
+def test_install_keeps_the_new_version_if_only_the_service_start_fails(stick, run, tmp_path):
     target = tmp_path / "opt/xiqiao"
     run("sh", stick("old") / "install.sh", target)
     (tmp_path / "silent").touch()
@@ -132,7 +132,7 @@ def test_the_new_program_stays_with_the_upgraded_data_if_only_the_start_fails(st
     assert (target / "VERSION").read_text() == "new\n"
 
 
-def test_script_of_the_installed_program_runs_through_the_service_wrapper(stick, run, tmp_path):
+def test_installed_script_delegates_commands_to_the_service_wrapper(stick, run, tmp_path):
     folder, trial = stick("new"), stick("trial")
     script(tmp_path / "wrapper", PROGRAM.format(version="service") + f"# '{folder}/.venv/bin/xiqiao'\n")
     assert run("sh", folder / "xiqiao.sh", "doctor")[0] == ["service doctor"]

@@ -42,14 +42,14 @@ def test_wheel_contains_exactly_the_files_that_the_program_needs(wheel):
     assert held == files_of_checkout("xiqiao") | {f"xiqiao/root/{name}" for name in top_level}
 
 
-def test_wheel_dependencies_match_requirements_in(wheel):
+def test_wheel_dependencies_match_the_requirements_file(wheel):
     with zipfile.ZipFile(wheel) as archive:
         metadata = message_from_bytes(archive.read(next(n for n in archive.namelist() if n.endswith("/METADATA"))))
     named = re.findall(r"^[a-z0-9-]+", (ROOT / "requirements.in").read_text("utf-8"), re.MULTILINE)
     assert sorted(re.match(r"[a-z0-9-]+", line)[0] for line in metadata.get_all("Requires-Dist")) == sorted(named)
 
 
-def test_without_an_instance_the_command_says_where_it_looked(tmp_path, monkeypatch):
+def test_missing_instance_error_names_the_folder_that_was_searched(tmp_path, monkeypatch):
     monkeypatch.setenv("XIQIAO_INSTANCE", str(tmp_path))
     answer = CliRunner().invoke(main, ["doctor"])
     assert answer.exit_code == 1

@@ -86,7 +86,7 @@ def rehashed(rows: list[dict[str, object]]) -> Lines:
 
 
 @pytest.mark.both_engines
-def test_an_export_of_either_engine_verifies_with_its_head(app, tmp_path):
+def test_exported_log_from_either_engine_verifies_against_its_head_hash(app, tmp_path):
     """By the command that its users type."""
     target = tmp_path / "log.jsonl"
     for head, code, words in ((export(app, target), 0, "末尾没有被截去"), ("0" * 64, 1, "没有找到所给的链头")):
@@ -106,7 +106,7 @@ FIELDS = ["act", "actor_id", "actor_name", "algorithm", "at", "details", "hash",
 
 
 @pytest.mark.parametrize("field", FIELDS)
-def test_each_changed_field_is_named_with_its_row(ledger, verdict, field):
+def test_tampering_with_any_field_is_reported_with_the_row_number(ledger, verdict, field):
     row = json.loads(ledger[9])
     assert sorted(row) == FIELDS
     value = row[field]

@@ -27,13 +27,13 @@ def slip(visitor):
     return CODE.search(visitor("feng").fill_in("/accounts", "/accounts/slips", status=200, chosen="15").html)[0]
 
 
-def test_an_account_for_a_member_is_opened_with_its_slip_by_one_press(visitor, in_db):
+def test_opening_a_members_account_also_prints_its_activation_slip(visitor, in_db):
     axi, path = visitor("axi"), f"/accounts/new/{in_db(lambda: member('罗耀祥').id)}"
     assert 'class="slip"' in axi.fill_in(path, status=200).html
     axi.open(path, status=303)  # to the account that there is now
 
 
-def test_no_account_is_opened_by_somebody_who_may_not_issue_its_slip(visitor, in_db, monkeypatch):
+def test_account_is_not_created_if_the_user_may_not_issue_its_slip(visitor, in_db, monkeypatch):
     monkeypatch.setitem(_rules, "issue_slip", lambda person, account: No("不能给这个账号制发激活条。"))
     member_id = in_db(lambda: member("罗耀祥").id)
     assert not CODE.search(visitor("axi").fill_in(f"/accounts/new/{member_id}", status=403).html)
@@ -93,7 +93,7 @@ def test_bulk_slips_need_permission_for_all_and_are_sorted_by_unit(visitor):
     assert re.search("麦小苗.*区文杰", visitor("axi").post("/accounts/slips", chosen=[11, 15]).words)
 
 
-def test_a_slip_replaces_the_password_and_never_the_second_factor(in_db, visitor, slip):
+def test_activation_slip_does_not_bypass_the_second_factor(in_db, visitor, slip):
     secret = pyotp.random_base32()
     with in_db:
         account("mai").totp_secret = secret
@@ -103,7 +103,7 @@ def test_a_slip_replaces_the_password_and_never_the_second_factor(in_db, visitor
     assert thief.fill_in("/sign-in/second-factor", code=pyotp.TOTP(secret).now()).location == "/"
 
 
-def test_slips_of_a_unit_are_printed_in_portions_and_none_is_voided(in_db, visitor, monkeypatch):
+def test_slips_of_a_unit_are_printed_in_batches_without_voiding_earlier_ones(in_db, visitor, monkeypatch):
     with in_db:
         db.session.execute(update(Account).where(Account.login != "axi").values(NEVER_ACTIVATED))
     monkeypatch.setattr("xiqiao.accounts.admin.slip_views.MOST_SLIPS", 2)

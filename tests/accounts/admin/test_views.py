@@ -83,7 +83,7 @@ def test_manually_created_account_is_linked_to_its_member(in_db, visitor):
     assert "已有账号 mei。" in admin.submit(page, "/accounts/new", **outsider, status=422)
 
 
-def test_an_account_takes_branch_and_phone_of_its_member_unless_the_phone_is_taken(context):
+def test_new_account_gets_its_members_branch_and_phone_unless_the_phone_is_taken(context):
     for name, phone, expected in (("莫一", "13900000001", "13900000001"), ("莫二", "13800001012", None)):
         holder = enrol(name, birth="", phone=phone)
         assert member_of_account(name, unit("樵西村"), "1960-01") is holder
@@ -94,7 +94,7 @@ def test_an_account_takes_branch_and_phone_of_its_member_unless_the_phone_is_tak
     assert [db.session.scalar(select(can_sign_in(key))) for key in keys] == [False, False, True]
 
 
-def test_an_account_at_a_group_belongs_to_the_member_of_that_group(context):
+def test_account_at_a_group_is_matched_only_to_a_member_of_that_group(context):
     group = group_of(unit("西一"), "西一小组")
     holder = enrol("莫一")
     assert member_of_account("莫一", group, None) is None
@@ -167,7 +167,7 @@ def test_search_finds_accounts_only_for_the_administrator(visitor):
     assert "沈审之" in visitor("axi").open("/find?words=ashen")
 
 
-def test_a_recorder_sees_the_own_branch_only(visitor):
+def test_recorder_sees_only_the_accounts_of_their_own_branch(visitor):
     assert visitor("feng").open("/accounts").html.count('name="chosen"') == 3  # herself, 何炳坤, 麦小苗
 
 

@@ -22,7 +22,7 @@ def test_suspended_members_card_is_invalid_and_cannot_be_reissued(context):
     assert_refused(f"罗耀祥{Standing.SUSPENDED.label}，不能制发个人卡", issue, "罗耀祥")
 
 
-def test_the_recorder_makes_shows_and_voids_a_card(visitor, in_db):
+def test_recorder_can_issue_view_and_revoke_a_members_card(visitor, in_db):
     key = in_db(lambda: member("罗耀祥").id)
     feng, path = visitor("feng"), f"/members/{key}/card"
     assert f'href="{path}"' in feng.open(f"/members/{key}")
@@ -68,7 +68,7 @@ def test_card_of_a_staff_member_is_visible_only_to_them_and_the_office(visitor, 
     assert in_db(lambda: logged("access.card_read")) == ["周小敏查看了 温家兴 的个人卡"]
 
 
-def test_the_cards_of_namesakes_have_the_month_of_birth(visitor, in_db):
+def test_cards_of_namesakes_show_their_birth_month(visitor, in_db):
     with in_db:
         key = enrol("李明", short="东一", birth="1961-02-03").id
         enrol("李明", short="东一", birth="1990-11")

@@ -53,7 +53,7 @@ NO_SUCCESSORS = {
 
 
 @pytest.mark.parametrize("case", NO_SUCCESSORS)
-def test_holder_who_cannot_use_the_role_permanently_is_no_successor(context, case):
+def test_role_holder_without_lasting_access_does_not_count_as_a_successor(context, case):
     end_role("ji")
     grant = give("ji", Role.AUDIT_ADMIN, "西樵镇")
     NO_SUCCESSORS[case](grant)

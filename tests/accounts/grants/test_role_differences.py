@@ -89,7 +89,7 @@ def test_acting_secretary_is_not_reported_until_another_is_elected(context):
     assert found_differences()[key] == "现任书记是罗耀祥"
 
 
-def test_the_security_administrator_ends_and_gives_a_role_from_the_review(visitor, in_db):
+def test_security_administrator_can_end_and_grant_roles_on_the_review_page(visitor, in_db):
     in_db(lambda: made_head("何炳坤"))
     security = visitor("aan")
     assert "处授权和任职不一致" in security.open("/")
@@ -120,7 +120,7 @@ LATER = {
 
 
 @pytest.mark.parametrize("case", LATER)
-def test_role_difference_accepted_by_another_user_returns_if_its_cause_changes(context, case):
+def test_accepted_role_difference_reappears_if_its_cause_changes(context, case):
     key, happens = LATER[case]
     made_head("何炳坤", days_ago=9)
     (question,) = [open_questions()[difference.key] for difference in differences() if key_of(difference) == key]
@@ -139,7 +139,7 @@ def link_to_accept(review):
     return link
 
 
-def test_an_accepted_difference_leaves_the_desks_and_stays_on_the_review(visitor, in_db):
+def test_accepted_role_difference_is_shown_on_the_review_page_but_on_no_desk(visitor, in_db):
     in_db(lambda: made_head("何炳坤", days_ago=9))
     security, lin = visitor("aan"), visitor("lin")
     assert "温家兴的工作未交接" in lin.open("/")
@@ -172,7 +172,7 @@ def test_secretary_without_an_account_can_be_accepted_in_the_review(visitor, in_
     assert "罗耀祥，书记" not in security.open(ACCEPTED)
 
 
-def test_only_a_secretary_who_is_in_office_and_here_needs_an_account(context):
+def test_heads_without_account_omits_former_and_dead_secretaries(context):
     post = made_head("罗耀祥", days_ago=9)
     for days, expected in ((-1, []), (0, [post])):
         post.until = soon(days)

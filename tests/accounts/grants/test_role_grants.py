@@ -145,14 +145,14 @@ def test_merger_moves_accounts_and_member_roles_and_ends_delegations(context):
     assert (account("hebo").unit_id, account("hebo").version) == (new.id, 2)
 
 
-def test_only_a_grant_that_outlasts_a_unit_blocks_its_ending(context):
+def test_grant_blocks_ending_a_unit_only_if_it_runs_past_the_end_date(context):
     old = branch("西二")
     give("ji", Role.RECORDER, "西二", until=today() + timedelta(days=1))
     assert "0 个账号属于这里、1 项授权" in AccountsOnUnits().why_not_end(old, today())
     assert AccountsOnUnits().why_not_end(old, today() + timedelta(days=1)) is None
 
 
-def test_a_role_may_be_held_beside_its_renewal_but_not_at_an_ended_unit(context):
+def test_may_hold_allows_a_renewed_grant_but_not_a_grant_at_an_ended_unit(context):
     grant = give("ji", Role.RECORDER, "东二", until=today())
     give("ji", Role.RECORDER, "东二", since=today() + timedelta(days=1))
     assert may_hold(grant)
@@ -160,7 +160,7 @@ def test_a_role_may_be_held_beside_its_renewal_but_not_at_an_ended_unit(context)
     assert not may_hold(grant)
 
 
-def test_expiring_grants_lists_a_grant_until_it_is_really_renewed(context):
+def test_expiring_grant_is_listed_until_a_valid_renewal_exists(context):
     soon, after = today() + timedelta(days=5), today() + timedelta(days=6)
     ending = give("jie", Role.SECRETARY, "樵东村", until=soon)
     lend(since=6)

@@ -13,7 +13,7 @@ def test_password_of_ten_characters_needs_no_mix_of_character_classes(context):
     assert "至少 10 位" in why_not("桑园围的水车转呀转")
 
 
-def test_common_words_and_the_names_of_the_town_and_the_person_are_too_easy(context):
+def test_password_based_on_a_common_word_or_a_town_or_user_name_is_refused(context):
     for password in (
         "1234567890",
         "Xiqiao@2026",
@@ -30,7 +30,7 @@ def test_password_hash_is_argon2id_with_the_expected_cost():
     assert hash_password("x").startswith("$argon2id$v=19$m=19456,t=2,p=1$")
 
 
-def test_only_the_password_itself_verifies():
+def test_password_check_rejects_wrong_passwords_and_invalid_hashes():
     stored = hash_password("Café 桥")
     assert is_right_password(stored, "Café 桥")  # composed and decomposed are one
     assert not is_right_password(stored, "cafe 桥")

@@ -14,7 +14,7 @@ def session_seen(at: datetime) -> Session:
     return Session(began_at=at, seen_at=at, expires_at=at + timedelta(hours=12), idle_seconds=1800)
 
 
-def test_failed_sign_ins_count_15_minutes_per_login_and_an_hour_per_address(app, person):
+def test_sign_in_throttle_looks_back_15_minutes_per_login_and_an_hour_per_address(app, person):
     feng, at = person("feng"), now()
     for minutes, count, login, address, expected in [
         (-480, 100, "feng", "10.0.0.1", False),

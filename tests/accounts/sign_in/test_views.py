@@ -110,7 +110,7 @@ def test_remember_me_applies_only_to_accounts_with_just_the_member_role(in_db, v
 
 
 @pytest.mark.parametrize(("login", "minutes"), [("gu", 120), ("hebo", 30)])
-def test_idle_time_depends_on_the_roles(in_db, visitor, login, minutes):
+def test_session_idle_timeout_depends_on_the_users_roles(in_db, visitor, login, minutes):
     in_db(lambda: give("gu", Role.MEMBER, "东一"))
     person = visitor()
     sign_in(person, login)
@@ -139,7 +139,7 @@ def test_polling_does_not_extend_the_session(in_db, visitor):
     assert person.open("/sign-in", status=303).location == "/"
 
 
-def test_known_device_signs_in_again_although_the_401_sets_no_cookie(app, visitor):
+def test_sign_in_dialog_works_on_a_known_device_without_a_session_cookie(app, visitor):
     """Of what a page asks at once, one may be refused so late that its cookie would end the new sign-in."""
     person, thief = visitor("feng"), visitor()
     for browser, device in ((person, "one"), (thief, "another")):
@@ -198,7 +198,7 @@ def test_password_change_needs_the_old_password_and_ends_other_sessions(visitor)
         assert sentence in this_browser.post("/me/password", current=PASSWORD, status=422, **NEW_PASSWORD)
 
 
-def test_the_second_factor_is_enrolled_with_a_code_that_is_then_used_up(visitor):
+def test_code_used_to_enrol_the_second_factor_cannot_be_reused(visitor):
     feng = visitor("feng")
     page = feng.open("/me/second-factor")
     feng.submit(page, "/me/second-factor", code="000000", status=422)
@@ -218,7 +218,7 @@ def authenticator(in_db):
     return pyotp.TOTP(secret)
 
 
-def test_a_sign_in_opens_nothing_until_the_second_factor_is_given(visitor, authenticator):
+def test_pages_stay_locked_until_the_second_factor_is_entered(visitor, authenticator):
     feng = visitor()
     sign_in(feng)
     feng.open("/me", status=303)

@@ -66,7 +66,7 @@ def roles(in_db):
     return lambda login: in_db(lambda: roles_of(login))
 
 
-def test_an_election_leads_to_a_handover_that_gives_the_new_secretary_role_and_tasks(visitor, in_db, roles):
+def test_handover_after_an_election_gives_the_new_secretary_the_role_and_tasks(visitor, in_db, roles):
     in_db(lambda: (secretary(), task_given("东一", owner="温家兴", due=ago(1))))
     lin, aan, hebo = visitor("lin"), visitor("aan"), visitor("hebo")
     path = elect(lin, "何炳坤")
@@ -108,7 +108,7 @@ def test_handover_after_a_mistaken_departure_can_be_withdrawn(visitor, in_db, ro
     assert "已撤回" in lin.open(f"{sent}/list")
 
 
-def test_a_stand_in_hands_back_only_the_work_that_was_taken_over(visitor, in_db, roles, monkeypatch):
+def test_substitute_hands_back_only_the_work_that_was_taken_over(visitor, in_db, roles, monkeypatch):
     with in_db:
         task_given("东一", owner="冯月好")
         task_given("东一", owner="麦小苗")
@@ -174,7 +174,7 @@ def test_handover_list_omits_a_task_reassigned_on_a_later_day(visitor, in_db):
     assert "把路量好" not in visitor("lin").open(f"/handovers/{key}/list")
 
 
-def test_a_secretary_keeps_by_default_the_work_of_other_units(context):
+def test_outgoing_secretary_keeps_roles_in_other_units_by_default(context):
     secretary().until = ago(9)
     other_role, leaver = give("wen", Role.RECORDER, "东二"), leaver_of("wen")
     since = {"since": ago(8), "basis": "批复", "by": None}
@@ -188,7 +188,7 @@ def test_a_secretary_keeps_by_default_the_work_of_other_units(context):
     assert keys_proposed_to_stay(leaver, parts_of(leaver), post) == set()
 
 
-def test_only_work_that_was_really_taken_over_is_proposed_to_go_back(context):
+def test_hand_back_proposes_only_the_work_that_was_taken_over(context):
     def staying(post=None):
         return keys_proposed_to_stay(leaver_of("gu"), parts_of(leaver_of("gu")), post)
 
@@ -219,7 +219,7 @@ def test_read_confirm_and_withdraw_permissions_of_a_handover_are_as_expected(con
         confirm_handover(handover, by=account("aan"), at=now())
 
 
-def test_neither_side_confirms_a_handover(visitor, in_db):
+def test_neither_leaver_nor_successor_can_confirm_their_handover(visitor, in_db):
     with in_db:
         held(Role.MEMBER, "hebo").role = Role.SECURITY_ADMIN
         path = f"/handovers/{sent_for('aan', 'hebo').id}"
@@ -244,7 +244,7 @@ def test_handover_can_be_withdrawn_until_the_end_of_its_seventh_day(context):
 
 
 @pytest.mark.parametrize("is_own", [True, False])
-def test_a_place_gets_the_successor_as_contact_and_keeps_its_phone_unless_it_was_the_leavers(context, is_own):
+def test_handover_replaces_a_places_phone_only_if_it_was_the_leavers(context, is_own):
     hall, elsewhere = one(Place, id=7), one(Place, id=1)
     hall.contact = elsewhere.contact = "冯月好"
     hall.phone = account("feng").phone if is_own else "075786800000"
@@ -301,7 +301,7 @@ def work_of_every_kind():
     disable("mai")
 
 
-def test_the_form_lists_all_work_of_a_person_that_its_reader_may_hand_over(visitor, in_db):
+def test_handover_form_lists_all_work_that_the_user_may_hand_over(visitor, in_db):
     in_db(work_of_every_kind)
     path, lin = FENG, visitor("lin")
     on, end, own = " 交给接手的人 不动", " 终止 不动", " 交给接手的人 终止 不动"
@@ -338,7 +338,7 @@ def test_handover_moves_or_ends_all_work_and_withdrawal_restores_it(visitor, in_
     assert lin.open(path).words == first_page.words
 
 
-def test_an_activity_keeps_its_phone_unless_it_was_the_leavers_own(context):
+def test_handover_replaces_an_events_phone_only_if_it_was_the_leavers(context):
     """Its poster opens without signing in."""
     phones = {"": "", "0757-86800000": "0757-86800000", account("feng").phone: account("mai").phone}
     events = {phone: published("东一", contact="冯月好", contact_phone=phone) for phone in phones}
@@ -388,7 +388,7 @@ NOT_BACK = {
 
 
 @pytest.mark.parametrize("case", NOT_BACK)
-def test_a_handover_is_not_undone_if_the_leaver_can_no_longer_have_the_role(context, case):
+def test_handover_cannot_be_withdrawn_if_the_leaver_may_no_longer_hold_the_role(context, case):
     leaver, heir, happens, sentence = NOT_BACK[case]
     handover = handed_over(leaver, heir)
     happens(leaver)
@@ -432,7 +432,7 @@ def test_a_successor_who_died_takes_nothing_over(visitor, in_db, roles):
     assert "麦小苗" not in lin.open(FENG)
 
 
-def test_a_handover_whose_role_ended_while_it_waited_is_refused_whole(visitor, in_db):
+def test_handover_cannot_be_confirmed_if_its_role_has_ended_meanwhile(visitor, in_db):
     """The branch was merged before anybody confirmed: 冯月好 is clerk of the successor by another grant."""
     with in_db:
         path = f"/handovers/{handover_sent().id}"
@@ -445,7 +445,7 @@ def test_a_handover_whose_role_ended_while_it_waited_is_refused_whole(visitor, i
     assert "冯月好的交接" not in aan.open("/")
 
 
-def test_a_task_whose_owner_died_is_given_to_somebody_else(visitor, in_db):
+def test_desk_prompts_to_reassign_a_task_whose_owner_died(visitor, in_db):
     """The owner had no account, and nobody sent a 交接."""
     path = in_db(lambda: f"/tasks/{task_given('东一', owner='潘秀珍', due=today()).id}/owner")
     feng = visitor("feng")
@@ -456,7 +456,7 @@ def test_a_task_whose_owner_died_is_given_to_somebody_else(visitor, in_db):
     assert "已不在" not in feng.open("/")
 
 
-def test_the_list_to_sign_shows_the_words_of_tasks_only_to_their_readers(visitor, in_db):
+def test_printed_handover_list_shows_task_texts_only_to_permitted_readers(visitor, in_db):
     with in_db:
         secretary()
         task_given("东一", owner="温家兴同志", due=soon(6))

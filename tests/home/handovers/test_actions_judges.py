@@ -39,7 +39,7 @@ def test_handover_is_refused_if_scoring_began_while_it_waited(context):
         confirmed(f"/{sent.id}")
 
 
-def test_successor_gets_no_second_seat_and_closed_rounds_are_not_handed_over(context):
+def test_handover_skips_duplicate_judge_seats_and_rounds_past_scoring(context):
     round_ = planned()
     handed_over(JUDGES[1], JUDGES[2])
     assert sum(judge.is_active for judge in loaded(round_.id).judges) == len(JUDGES) - 1

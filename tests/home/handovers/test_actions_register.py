@@ -36,7 +36,7 @@ def monday_comes(monkeypatch, in_db):
     return come
 
 
-def test_an_election_for_next_monday_hands_over_on_that_day_and_can_be_undone(visitor, in_db, monday_comes):
+def test_handover_after_a_future_election_takes_effect_on_election_day(visitor, in_db, monday_comes):
     in_db(secretary)
     lin, aan = visitor("lin"), visitor("aan")
     sent = lin.fill_in(elect(lin, "何炳坤", MONDAY)).location
@@ -95,7 +95,7 @@ def test_withdrawing_a_post_keeps_unrelated_handovers(context):
 @pytest.mark.parametrize(
     ("name", "to", "is_opened"), [("温家兴", "东二", False), ("温家兴", "西一", True), ("冯月好", "东二", True)]
 )
-def test_a_move_opens_the_handover_only_where_a_role_stays_behind(visitor, in_db, name, to, is_opened):
+def test_transfer_opens_the_handover_form_only_if_a_role_is_left_behind(visitor, in_db, name, to, is_opened):
     """温家兴 is 书记 of the village of 东一 and 东二; 冯月好 is the clerk of 东一."""
     with in_db:
         task_given("东一", owner=name)
@@ -105,7 +105,7 @@ def test_a_move_opens_the_handover_only_where_a_role_stays_behind(visitor, in_db
 
 
 @pytest.mark.parametrize("login", ["lin", "wen"])
-def test_a_clerk_who_moved_to_another_village_hands_over_in_her_former_branch(visitor, in_db, login):
+def test_clerk_who_moved_away_can_still_hand_over_in_her_former_branch(visitor, in_db, login):
     with in_db:
         path, to_id, heir_id = f"/members/{member('冯月好').id}/transfer", unit("西一").id, account("hebo").id
         db.session.execute(update(Place).filter_by(unit_id=unit("东一").id).values(contact="冯月好"))
@@ -119,7 +119,7 @@ def test_a_clerk_who_moved_to_another_village_hands_over_in_her_former_branch(vi
         assert (roles_of("hebo"), count_of(Place, Place.contact == "冯月好")) == ({"支部文书（东一）"}, 0)
 
 
-def test_next_handover_url_is_the_leavers_and_only_for_users_who_may_send_it(app, person):
+def test_next_handover_url_is_returned_only_to_users_who_may_send_the_handover(app, person):
     disable("feng")
     feng, wen, village = [member("冯月好").id], [member("温家兴").id], unit("樵东村")
     with app.test_request_context():

@@ -88,14 +88,14 @@ def test_manager_cannot_withdraw_the_handover_of_a_reserved_role(context):
     assert not verdict("withdraw_handover", person("lin"), handover)
 
 
-def test_only_the_offices_own_handover_reminds_of_the_administrators(lin, in_db):
+def test_reminder_about_admin_accounts_appears_only_in_the_offices_own_handover(lin, in_db):
     reminder = "的账号不随交接移交"
     assert reminder in lin.open(f"/accounts/{in_db(lambda: account('lin').id)}/handover")
     assert reminder not in lin.open(f"/accounts/{in_db(lambda: account('feng').id)}/handover")
     assert reminder in lin.open(f"/handovers/{in_db(lambda: sent_for('lin', 'zhou').id)}")
 
 
-def test_the_offices_successor_can_come_from_any_unit_and_waits_for_the_security_administrator(lin, in_db):
+def test_office_can_hand_over_to_any_unit_but_cannot_confirm_the_handover_itself(lin, in_db):
     with in_db:
         own_id, clerk_id, successor_id = (account(login).id for login in ("lin", "jie", "hebo"))
     assert "何炳坤" not in lin.open(f"/accounts/{clerk_id}/handover")

@@ -26,7 +26,7 @@ def test_suggestion_is_visible_only_to_its_author_and_the_office(visitor, monkey
     assert "字再大一点就好了" not in visitor("ashen").open("/log"), "the log repeats what was said in confidence"
 
 
-def test_the_office_answers_and_the_author_reads_it(visitor):
+def test_office_can_answer_a_suggestion_and_its_author_sees_the_answer(visitor):
     office = visitor("zhou")
     page = office.open("/suggestions/2")
     office.submit(page, "/suggestions/2/answer", answer="页面底部有“大字”按钮。", status=303)
@@ -56,7 +56,7 @@ def test_appearance_settings_are_stored_in_a_cookie(visitor):
 
 
 @pytest.mark.parametrize(("path", "most"), [("/", 11), ("/suggestions", 10), ("/rules", 10), ("/me", 10)])
-def test_a_page_of_a_member_takes_few_statements(visitor, statements, path, most):
+def test_member_pages_stay_within_their_sql_statement_budget(visitor, statements, path, most):
     person = visitor("hebo")
     person.open(path)
     with statements() as queries:

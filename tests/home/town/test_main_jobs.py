@@ -20,7 +20,7 @@ from xiqiao.meetings.models import MeetingState
 from xiqiao.organisation.mergers import end_unit
 
 
-def test_the_desk_of_the_town_staff_and_the_overview_begin_with_the_cards(visitor, in_db):
+def test_town_desk_and_overview_start_with_the_cards_of_the_main_jobs(visitor, in_db):
     office = visitor("lin")
     assert re.search(r"星级评定 0 / \d+ 个站有星级", office.open("/").words)
     with in_db:
@@ -49,7 +49,7 @@ def test_branch_is_complete_when_it_and_its_groups_held_all_due_meetings(context
     assert (march.complete, dict(march.lacking)["支部党员大会"]) == (0, 3), "the quarter ends with it"
 
 
-def test_the_card_shows_last_month_in_the_first_days_and_until_the_party_day(context):
+def test_meetings_card_shows_last_month_until_the_10th_or_the_party_day(context):
     bare()
     enable("东二")
     month = month_of(today()).after
@@ -62,7 +62,7 @@ def test_the_card_shows_last_month_in_the_first_days_and_until_the_party_day(con
     assert [month_shown(number) for number in (11, 20, 21)] == [month.before, month.before, month]
 
 
-def test_the_link_of_the_card_opens_the_quarter_that_it_shows(visitor):
+def test_duties_link_redirects_with_its_year_and_quarter_preserved(visitor):
     office = visitor("lin")
     assert office.open("/duties?year=2026&quarter=3", 303).location == "/duties/1?year=2026&quarter=3"
 
@@ -80,7 +80,7 @@ def test_a_merged_branch_counts_only_for_the_months_that_it_completed(context):
     assert {board.name(line.rule): line.lacking for line in lines} == dict(march.lacking), "应开会议 agrees"
 
 
-def test_the_next_party_day_is_that_of_most_branches(context):
+def test_next_party_day_is_the_date_that_most_branches_have_planned(context):
     bare()
     month = month_of(today()).after
     fifth, twentieth = (month.since.replace(day=number) for number in (5, 20))
@@ -104,7 +104,7 @@ def test_the_next_party_day_is_that_of_most_branches(context):
     assert seen_on(fifth + timedelta(days=1)) == (next_fifth, 2, 0), "that of a village counts for its branches"
 
 
-def test_a_party_day_of_the_town_counts_only_for_the_branches_that_are_expected(context):
+def test_town_party_day_counts_only_for_branches_in_its_audience(context):
     bare()
     day = month_of(today()).after.since
     published("西樵镇", day, audience=["东一"])
@@ -124,7 +124,7 @@ def test_upcoming_events_panel_does_not_contradict_the_party_day_card(visitor, i
     assert "60 天内没有活动" in visitor("feng").open("/").words
 
 
-def test_the_card_counts_the_branches_that_lack_a_meeting_of_an_earlier_month(visitor, in_db):
+def test_meetings_card_counts_branches_with_overdue_meetings_from_earlier_months(visitor, in_db):
     month = month_of(today())
     office = visitor("lin")
     with in_db:

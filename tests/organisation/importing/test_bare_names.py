@@ -14,7 +14,7 @@ from xiqiao.imports.importers import Action
 pytestmark = pytest.mark.usefixtures("context")
 
 
-def test_units_listed_after_a_row_with_only_a_name_stay_below_the_town():
+def test_row_with_only_a_name_does_not_become_the_parent_of_later_units():
     rows = [
         ["党组织名称", "成立日期"],
         ["岩门村党总支", "2020-3-1"],

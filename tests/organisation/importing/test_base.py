@@ -24,7 +24,7 @@ def test_changing_a_source_row_outdates_the_preview(context):
         assert digest_of_rows(importers()[kind].sources()) != before, (model, kind)
 
 
-def test_an_unknown_unit_is_asked_for_together_with_other_missing_values(context):
+def test_import_asks_about_an_unknown_unit_together_with_other_missing_values(context):
     rows = [
         Row("名单", 2, {"unit": word}, [RowFinding(ERROR, "名单")], asks={"姓名？": []})
         for word in ("榕树头", "东一", None)
@@ -33,7 +33,7 @@ def test_an_unknown_unit_is_asked_for_together_with_other_missing_values(context
     assert [list(row.asks) for row in rows] == [["姓名？", "榕树头"], ["姓名？"], ["姓名？"]]
 
 
-def test_a_remark_stays_in_a_name_only_to_tell_namesakes_of_one_unit_apart(context):
+def test_imported_name_keeps_its_remark_only_if_the_unit_has_a_namesake(context):
     people = ("陈明（大）", "东一"), ("陈明（小）", "东一"), ("陈明（退休）", "东二")
     rows = [Row("名单", 2, {"name": name, "unit": short}) for name, short in people]
     importers()["lecturers"].compare(rows, today(), today())

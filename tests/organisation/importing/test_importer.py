@@ -178,7 +178,7 @@ def test_contradicting_row_is_a_conflict_and_a_vaguer_row_changes_nothing():
     previewed(CONTRADICTIONS, take_in)
 
 
-def test_a_rule_that_is_broken_on_writing_names_its_row_and_stops_the_import():
+def test_rule_violation_during_confirmation_names_the_row_and_stops_the_import():
     group_of(unit("机关一支部"))
     batch = take_in("简称,上级,组织形式\n机关一,西樵镇,党总支")
     with pytest.raises(RuleBroken, match=r"机关第一支部委员会：党小组只能.*没有导入任何内容"):

@@ -106,7 +106,7 @@ def test_branches_of_one_name_in_two_villages_stay_apart(lin, new_units):
     assert "系统里都有了" in lin.open(uploaded(lin, content))
 
 
-def test_a_roster_that_names_no_branch_takes_a_new_one_from_the_answer(lin, new_units):
+def test_user_can_name_a_new_branch_for_a_roster_that_has_none(lin, new_units):
     path = uploaded(lin, book([HEAD, ["田启明", *FACTS]], "Sheet1"))
     assert "要一起设立吗" in answered_page(lin, path, unit_0="岩门村党支部")
     answered_page(lin, path)
@@ -152,7 +152,7 @@ def import_as_proposed(person, content, kind="members"):
     return path
 
 
-def test_the_column_of_villages_keeps_branches_of_one_name_apart(lin, new_units):
+def test_village_column_distinguishes_branches_with_the_same_name(lin, new_units):
     content = roster_with(
         "村（社区）", "岩门村/第一支部", "坪上/第一支部", "樵东村/第一支部", "岩门村/河口党支部", "坪上/河口党支部",
         "岩门村/东一党支部", "樵东村/东一", "大湾村/大湾村党支部", "镇直/卫生院党支部", "/中心小学党支部",
@@ -184,7 +184,7 @@ def test_parent_column_creates_the_parents_as_written(lin, new_units):
     }
 
 
-def test_parent_column_stands_in_for_an_empty_village_cell(lin, new_units):
+def test_parent_column_is_used_if_the_village_cell_is_empty(lin, new_units):
     places = "岩门//第一支部", "/教育党总支/第一支部", "/卫生党总支/第一支部", "大湾//村党支部"
     import_as_proposed(lin, roster_with("行政村 所属党总支", *places))
     assert {line for line in new_units() if " 党支部 " in line} == {
@@ -223,7 +223,7 @@ def test_same_branch_name_in_another_villages_roster_creates_a_new_branch(lin, i
         assert parent_ids == [unit(village).id for village in ("岩门村", "坪上村", "大湾村")]
 
 
-def test_new_stations_go_to_their_villages_branch_and_known_ones_stay(lin, in_db, new_units):
+def test_station_import_assigns_branches_to_new_stations_but_moves_no_known_ones(lin, in_db, new_units):
     import_as_proposed(lin, book("所属村 站点名称|岩门 桥头党群服务站|湖滨居委会 湖滨党群服务中心", "Sheet"), "places")
     assert new_units() == ["岩门 村党组织 党总支 西樵镇", "湖滨居委会 社区党组织 党委 西樵镇"]
     rows = [
@@ -243,7 +243,7 @@ def test_roster_uploaded_as_units_links_to_the_member_import(lin):
     assert 'href="/imports/members/new"' in lin.open(uploaded(lin, roster_of("岩门村党支部"), "units")).html
 
 
-def test_the_roster_corrects_the_guessed_forms_of_empty_villages(lin, new_units):
+def test_roster_import_corrects_the_guessed_organisation_form_of_empty_villages(lin, new_units):
     villages = "|".join(f"{name} {name}党群服务中心" for name in ("岩门村", "坪上村", "大湾村"))
     import_as_proposed(lin, book(f"村（社区） 站点名称|{villages}", "Sheet"), "places")
     guessed = new_units()
@@ -259,7 +259,7 @@ def test_the_roster_corrects_the_guessed_forms_of_empty_villages(lin, new_units)
     assert new_units() == guessed
 
 
-def test_an_answer_that_is_not_accepted_says_why(lin):
+def test_preview_explains_why_a_unit_answer_was_rejected(lin):
     path = uploaded(lin, roster_of("樵东村"))
     assert "没有采用" not in lin.open(path)
     for answer in ("樵东村", "樵东村党支部"):

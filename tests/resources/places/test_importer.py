@@ -99,7 +99,7 @@ def test_place_name_that_is_ambiguous_within_a_village_is_a_conflict(context):
     assert actions(take_in(["活动室", "其他", "樵东村"])) == [Action.SAME], "the village's own comes first"
 
 
-def test_a_place_that_stands_twice_in_a_workbook_is_read_once(context):
+def test_place_listed_twice_in_a_workbook_is_imported_only_once(context):
     assert actions(take_in(NEW, NEW)) == [Action.NEW, Action.CONFLICT]
     assert actions(take_in(KNOWN, [*KNOWN[:2], "樵东村", *KNOWN[3:]])) == [Action.UPDATE, Action.CONFLICT]
 
@@ -126,7 +126,7 @@ def test_roll_back_is_refused_for_a_place_that_was_edited_or_is_on_a_route(place
         ("长" * 60, "长" * 60),
     ],
 )
-def test_a_topic_loses_only_the_number_of_its_line(cell, titles):
+def test_topic_import_strips_only_the_leading_list_number(cell, titles):
     assert read_topics(cell) == titles
 
 
@@ -195,7 +195,7 @@ def test_post_in_the_unit_cell_does_not_overwrite_a_known_introduction(context):
     assert [*row.changed] == ["课题"], "the introduction now has this post"
 
 
-def test_a_unit_chosen_in_the_preview_replaces_the_town(context):
+def test_unit_chosen_in_the_preview_replaces_the_town_as_the_lecturers_unit(context):
     batch = take_in_lecturers(LECTURERS, ["关小年", "区委党校"])
     read_with_answers(batch, {}, {"区委党校": "东二"}, at=now())
     assert staged_rows(read_now(batch))[0].changed == {"所在单位": ["", unit("东二").name]}

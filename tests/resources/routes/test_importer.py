@@ -93,7 +93,7 @@ def test_distances_are_rounded_to_a_hundred_metres():
     assert read_distance("2.46公里") == 2500
 
 
-def test_the_name_of_a_stop_loses_only_its_number_and_its_time():
+def test_stop_import_strips_only_the_list_number_and_duration_from_the_name():
     assert [*map(read_stop_name, ("①官山书屋", "12.4宪法广场", "（40分钟）"))] == ["官山书屋", "12.4宪法广场", None]
     assert read_stop_name("2.官山书屋（40分钟）").remark == "表里是 官山书屋（40分钟），停留时间请补上"
 
