@@ -80,7 +80,10 @@ def taken(statements: dict[str, str]) -> list[str]:
 
 
 def test_database_refuses_statements_that_alter_the_audit_log(context, engine):
-    assert not taken(REFUSED | (SQLITE_ONLY if engine == "sqlite" else POSTGRESQL_ONLY))
+    statements = REFUSED | (SQLITE_ONLY if engine == "sqlite" else POSTGRESQL_ONLY)
+    if engine == "postgresql" and db.session.connection().dialect.server_version_info < (15,):
+        del statements["merge"]  # that server has no such statement
+    assert not taken(statements)
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
