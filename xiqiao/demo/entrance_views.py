@@ -251,7 +251,7 @@ def entrance_context() -> dict[str, Any]:
     """Give the templates `entrance`. It is None in a real installation, and on the server for the open net."""
     if not is_demo() or current_app.config["OUTWARD"]:
         return {"entrance": None}
-    from xiqiao.demo.sample_minutes import sample_minutes
+    from xiqiao.demo.story.sample_minutes import sample_minutes
     from xiqiao.demo.township import CAST, PASSWORD
 
     logins = {door.login for door in DOORS}

@@ -40,7 +40,7 @@ def row_order(workflow: Workflow, *, lacks_subject: bool) -> list[str]:
     return list(dict.fromkeys([*leading, "finish", *_ROWS]))
 
 
-class Card(NamedTuple):
+class EditorCard(NamedTuple):
     """Vote or task on the page. It has a `proposal` until it is entered, and keeps its `id` afterwards."""
 
     id: str
@@ -51,13 +51,15 @@ class Card(NamedTuple):
     vote: ShownVote | None = None
 
 
-def cards_of(meeting: Meeting, proposals: Proposals) -> Iterator[Card]:
+def cards_of(meeting: Meeting, proposals: Proposals) -> Iterator[EditorCard]:
     """Yield the cards in the order of the text, and then those of the votes that the text does not mention."""
     proposals_by_key = {proposal.key: proposal for proposal in proposals.all}
     open_keys = {proposal.key for proposal in proposals.open}
     other_votes = list(meeting.votes)
     for key, mention in proposals.mentions.items():
-        card = Card(f"proposal-{key}", is_vote=not isinstance(mention.fact, TaskReading), passage=mention.fact.words)
+        card = EditorCard(
+            f"proposal-{key}", is_vote=not isinstance(mention.fact, TaskReading), passage=mention.fact.words
+        )
         if key in proposals_by_key:
             yield card._replace(proposal=proposals_by_key[key], is_open=key in open_keys)
         elif not card.is_vote:
@@ -65,4 +67,4 @@ def cards_of(meeting: Meeting, proposals: Proposals) -> Iterator[Card]:
         elif (vote := proposals.entered_vote(key)) and vote in other_votes:
             other_votes.remove(vote)
             yield card._replace(vote=ShownVote(vote, meeting))
-    yield from (Card(f"entered-{vote.id}", is_vote=True, vote=ShownVote(vote, meeting)) for vote in other_votes)
+    yield from (EditorCard(f"entered-{vote.id}", is_vote=True, vote=ShownVote(vote, meeting)) for vote in other_votes)
