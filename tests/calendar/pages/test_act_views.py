@@ -92,7 +92,7 @@ def test_bulk_move_invalidates_replies_and_its_undo_restores_them(visitor, party
     act_url = move_all(zhou, loaded(party_day[0]))
     assert (is_counted(), reminders()) == (False, ["已改期"])
     undo(zhou, act_url)
-    assert (is_counted(), reminders()) == (True, ["恢复"])
+    assert (is_counted(), reminders()) == (True, ["已恢复"])
 
 
 def test_holiday_notice_shifts_events_again_after_their_bulk_move_is_undone(visitor, party_day):
