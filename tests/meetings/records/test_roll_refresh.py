@@ -67,7 +67,13 @@ def test_corrected_name_reaches_the_task_of_a_member_outside_the_committee(conte
     meeting = started(kinds=("committee_meeting",))
     give_task(meeting, None, Task(text="张榜", owner_name="镇里小陈、黄国权、罗耀祥"))
     member("黄国权").name = "黄国泉"
-    assert refreshed(committed(meeting)).tasks[0].owner_name == "镇里小陈、黄国泉、罗耀祥"
+    meeting = committed(meeting)
+    refresh_roll(meeting, by=None)  # as after a corrected day: nobody has seen the guess yet
+    meeting = committed(meeting)
+    assert meeting.tasks[0].owner_name == "镇里小陈、黄国权、罗耀祥"
+    assert pending_roll_changes(meeting) == ["黄国权改为黄国泉（原文不会跟着改）"]
+    refresh_roll(meeting, by=None, takes_guesses=True)
+    assert committed(meeting).tasks[0].owner_name == "镇里小陈、黄国泉、罗耀祥"
 
 
 def test_refresh_links_a_typed_name_once_the_register_is_corrected_to_match(context):

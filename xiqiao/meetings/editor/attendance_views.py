@@ -63,6 +63,6 @@ def sheet(meeting_id: int) -> Response:
 def refresh(meeting_id: int) -> Response:
     """Read the roll again after the register was corrected, with new 签到 and 请假 (重新核对名册)."""
     meeting = kept_meeting(meeting_id)
-    changes = refresh_roll(meeting, by=current_user)
+    changes = refresh_roll(meeting, by=current_user, takes_guesses=True)
     flash_message(f"名册已重新核对，{'；'.join(changes) or '没有变化'}。")
     return redirect_to("attendance.sheet", meeting_id=meeting.id)

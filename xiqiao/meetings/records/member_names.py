@@ -26,9 +26,13 @@ _VOTE_COLUMNS = ("subject", "person_name", "introducers", "scrutineer", "teller"
 
 
 class NameCorrections:
-    """Names in a record that differ from the register. `roll_names` has today's name of each person on its roll."""
+    """Names in a record that differ from the register. `roll_names` has today's name of each person on its roll.
 
-    def __init__(self, meeting: Meeting, roll_names: Mapping[int, str]) -> None:
+    With `may_guess`, the old name of one of a task's several owners is found by its similarity to the new one.
+    """
+
+    def __init__(self, meeting: Meeting, roll_names: Mapping[int, str], *, may_guess: bool) -> None:
+        self._may_guess = may_guess
         self._meeting = meeting
         self._roll_names = roll_names
         #: The name in the register for each outdated one.
@@ -73,6 +77,8 @@ class NameCorrections:
             return {}
         names = db.session.scalars(select(Member.name).where(Member.id.in_(member_ids)).order_by(Member.id)).all()
         typed_names = {bare_name(name) for name in re.split("[、，,;；/]", corrected_text)}
+        if len(typed_names) > 1 and not self._may_guess:
+            return {}
         unknown_names = sorted(typed_names - {"", *names, *self._roll_names.values()})
         # Among several unknown names, only a similar one can be the old name.
         least_similarity = 0 if len(typed_names) == 1 else 0.5

@@ -24,19 +24,21 @@ def pending_roll_changes(meeting: Meeting) -> list[str]:
     except RuleBroken as refusal:  # the roll would be empty or too long, as after the roll-back of a first roster
         return [] if meeting.sitting.is_for_some else [refusal.sentence.removesuffix("。")]
     phrases = [] if meeting.sitting.is_for_some else roll_changes(meeting, new_roll).phrases
-    return phrases + _name_phrases(NameCorrections(meeting, {line.member_id: line.name for line in new_roll}))
+    roll_names = {line.member_id: line.name for line in new_roll}
+    return phrases + _name_phrases(NameCorrections(meeting, roll_names, may_guess=True))
 
 
-def refresh_roll(meeting: Meeting, *, by: Person | None) -> list[str]:
+def refresh_roll(meeting: Meeting, *, by: Person | None, takes_guesses: bool = False) -> list[str]:
     """Read the roll again after the register or the date was corrected, and describe the changes.
 
     People keep their marks and grades, even if they leave the roll and return later. New 签到 and 请假 are filled in.
+    Only the button 重新核对名册 `takes_guesses` about names, which `pending_roll_changes` announces until then.
     """
     refuse_settled(meeting)
     load_relations(meeting)
     new_roll = _present_roll(meeting)
     changes = roll_changes(meeting, new_roll)
-    corrections = NameCorrections(meeting, {line.member_id: line.name for line in new_roll})
+    corrections = NameCorrections(meeting, {line.member_id: line.name for line in new_roll}, may_guess=takes_guesses)
     corrections.apply()
     marks = dict(meeting.marks_before or ()) | {row.member_id: row.marks for row in meeting.attendance if row.marks}
     meeting.attendance = attendance_lines(new_roll, {row.member_id: row for row in meeting.attendance})
