@@ -1,4 +1,4 @@
-"""What this machine, or the container around the tests, lets a run use: processors, memory and rights."""
+"""Limits of the machine or container in which the tests run: processors, memory and rights."""
 
 import os
 import shutil

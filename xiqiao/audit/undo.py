@@ -19,11 +19,11 @@ T = TypeVar("T")
 UNDO_TIME = timedelta(days=1)
 #: Hook around the undo of an act. It gets the act's subject, the function that restores the rows, and the person.
 #: It returns the address of the next page.
-UndoHook = Callable[[Reference, Callable[[], None], Person], str]
-_hooks: dict[str, UndoHook] = {}
+_UndoHook = Callable[[Reference, Callable[[], None], Person], str]
+_hooks: dict[str, _UndoHook] = {}
 
 
-def register_undo_hook(name: str, hook: UndoHook) -> None:
+def register_undo_hook(name: str, hook: _UndoHook) -> None:
     """Let a hook undo the acts of this name, if restoring the rows is not enough: people may have to be told."""
     _hooks[name] = hook
 

@@ -1,4 +1,4 @@
-"""Who gets a new account: the member whom a typed name means, and the check that this person has none yet."""
+"""Lookup of the member for a new account, and the check against a second account for one person."""
 
 from collections.abc import Sequence
 

@@ -112,7 +112,7 @@ def last_correction(event: Event, at: datetime) -> EventChange | None:
     if not event.sequence:
         return None
     for change in db.session.scalars(_changes_since(), {"event": event.id, "since": at - CHANGE_SHOWN_ON_CARD}).all():
-        if change.guest_id is None and change.changes_the_way:
+        if change.guest_id is None and change.affects_attendance:
             return change
         if change.guest_id is not None and any(unit.id == change.guest_id for unit in event.co_holders):
             return change

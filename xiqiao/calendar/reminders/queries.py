@@ -76,7 +76,9 @@ def notices_for(viewer: Viewer, account_id: int, at: datetime) -> list[Notice]:
 def moves_and_cancellations(viewer: Viewer, at: datetime) -> list[Notice]:
     """Return the last two weeks' changes of time, place or state for the personal card, the soonest first."""
     changes = merged_changes(changes_for(viewer, since=at - CHANGE_SHOWN_ON_CARD, until=at), at)
-    return last_of_each_event(_change_notice(change, count, at) for change, count in changes if change.changes_the_way)
+    return last_of_each_event(
+        _change_notice(change, count, at) for change, count in changes if change.affects_attendance
+    )
 
 
 def relocated_ids(events: Iterable[Event], at: datetime) -> set[int]:
@@ -134,7 +136,7 @@ def _change_notice(first: EventChange, count: int, at: datetime) -> Notice:
         event=first.event,
         detail=change_sentence(first, count),
         at=first.at,
-        is_pressing=first.changes_the_way and at - first.at < PRESSING_FOR,
+        is_pressing=first.affects_attendance and at - first.at < PRESSING_FOR,
         day=min((day for day in days if day >= today), default=today),
         count=count,
         has_new_place=first.has_new_place,

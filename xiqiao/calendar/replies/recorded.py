@@ -52,12 +52,12 @@ class EventRecord:
         return sum(mark.was_there for member_id, mark in self.marks.items() if member_id in self.expected_ids)
 
 
-RecordSource = Callable[[Event, Person], list[EventRecord]]
+_RecordSource = Callable[[Event, Person], list[EventRecord]]
 #: A dict as an ordered set, since each `create_app` registers the same functions again.
-_sources: dict[RecordSource, None] = {}
+_sources: dict[_RecordSource, None] = {}
 
 
-def register_record_source(source: RecordSource) -> None:
+def register_record_source(source: _RecordSource) -> None:
     _sources[source] = None
 
 

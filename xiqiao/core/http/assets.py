@@ -44,7 +44,7 @@ SOURCES = {
     "worker.js": ("worker/*.js",),
 }
 HTMX = "vendor/htmx-2.0.4/htmx.min.js"
-NO_FRONT_END = """缺少前端文件，自动保存和离线评分都不能用。请执行下面的命令，然后重新启动。
+_NO_FRONT_END = """缺少前端文件，自动保存和离线评分都不能用。请执行下面的命令，然后重新启动。
 Front-end files are missing, so pages have no scripts. Run this command, then start again:
 %s"""
 
@@ -63,7 +63,7 @@ def init_assets(app: Flask) -> None:
     files |= {f"vendor/{path.relative_to(vendor).as_posix()}": path.read_bytes() for path in vendor.rglob("*.js")}
     if HTMX not in files:  # commands such as `backup` must still work
         command = [sys.executable, str(static.parent / "tools/set_up.py"), "--front-end"]
-        app.logger.warning(NO_FRONT_END, shlex.join(command))
+        app.logger.warning(_NO_FRONT_END, shlex.join(command))
     app.extensions["assets"] = files
     app.extensions["asset_digests"] = {name: hashlib.sha256(text).hexdigest()[:12] for name, text in files.items()}
     app.jinja_env.globals.update(asset_url=asset_url, style_urls=style_urls, script_urls=script_urls)

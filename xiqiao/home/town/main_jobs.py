@@ -83,13 +83,13 @@ def main_jobs(day: date) -> MainJobs:
             counts_text=star_counts_text(held_stars),
             centres=_centre_count(day),
         ),
-        meetings=_telling_figures(day, party_day),
+        meetings=_meeting_figures_to_show(day, party_day),
         late_branches=_late_branch_count(day, in_use_since()),
         party_day=party_day,
     )
 
 
-def _telling_figures(day: date, party_day: PartyDayFigures | None) -> MeetingFigures:
+def _meeting_figures_to_show(day: date, party_day: PartyDayFigures | None) -> MeetingFigures:
     """Return the figures of last month while the branches cannot have held this month's meetings, else of this month.
 
     That is so in the first days, and until the month's party day if no branch is complete yet.

@@ -18,14 +18,14 @@ from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.obstacles import RecordsInUse, refusing_rows_in_use
 
 #: Function of a later package that finds obstacles to a roll-back, by the traces of the batch.
-FindObstacles = Callable[[Sequence[dict[str, Any]]], Iterable[str]]
-_finders: list[tuple[str, FindObstacles]] = []
+_FindObstacles = Callable[[Sequence[dict[str, Any]]], Iterable[str]]
+_finders: list[tuple[str, _FindObstacles]] = []
 
 
-def obstacles_for(kind: str) -> Callable[[FindObstacles], FindObstacles]:
+def obstacles_for(kind: str) -> Callable[[_FindObstacles], _FindObstacles]:
     """Register a function that finds further obstacles for batches of this kind."""
 
-    def register(find: FindObstacles) -> FindObstacles:
+    def register(find: _FindObstacles) -> _FindObstacles:
         _finders.append((kind, find))
         return find
 

@@ -1,4 +1,4 @@
-"""Sentences of the text that state another result than the count of a stored vote has. Pure."""
+"""Pure functions that find sentences which contradict the result of a stored vote."""
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
@@ -16,7 +16,7 @@ _NOT_ELECTED = re.compile("[未没不无].{0,4}当选")
 def contradicted_results(
     votes: Sequence[Vote], sentences: Sequence[str], passages: Mapping[Vote, str]
 ) -> Iterator[tuple[str, Vote]]:
-    """Yield each contradicted vote after the sentence that does so. `passages` has the figures that were read."""
+    """Yield pairs of a sentence and the vote that it contradicts. `passages` has the figures that were read."""
     for vote in votes:
         if vote.candidates:
             sentence = _sentence_on_election(vote, votes, sentences)
