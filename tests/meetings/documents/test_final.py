@@ -46,6 +46,23 @@ def test_stored_document_is_not_served_to_readers_barred_from_its_criticism(visi
     assert words_of(visitor("feng").client.get(f"/meetings/{plain}/versions/2/record.docx").data)
 
 
+def test_stored_document_is_withheld_from_outsiders_once_a_correction_closes_its_text(visitor, in_db):
+    key = in_db(stored)
+
+    def is_stored(login):
+        answer = visitor(login).client.get(f"/meetings/{key}/versions/1/record.docx")
+        assert answer.status_code == 200
+        return answer.data == b"as it was drawn"
+
+    assert is_stored("liang")
+    with in_db:
+        reopen(loaded(key), "有批评意见")
+        for item in loaded(key).sitting.items:
+            item.is_criticism = True
+        confirm(loaded(key))
+    assert (is_stored("liang"), is_stored("feng")) == (False, True)
+
+
 @pytest.mark.parametrize("statement", ["UPDATE official_document SET sha256 = 'x'", "DELETE FROM official_document"])
 def test_the_database_itself_refuses_to_change_or_remove_a_document(context, statement):
     stored()

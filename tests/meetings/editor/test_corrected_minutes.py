@@ -2,13 +2,15 @@
 
 import pytest
 
-from tests.cast import member
+from tests.cast import member, person
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import loaded
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.papers.blocks import text_of
 from xiqiao.meetings.papers.record import record_papers
 from xiqiao.meetings.papers.summary import summary_paper
+from xiqiao.meetings.proposals.answers import answer_task
 from xiqiao.meetings.records.display import record_of
 
 RIGHT = """时间：2026年12月11日 19:30
@@ -78,6 +80,15 @@ def test_task_and_subject_removed_from_the_text_raise_differences_but_are_kept(v
     assert {"修改议题", "更正或撤销任务"} <= {*feng.offers()}
     assert feng.press("记录无误").press("记录无误").differences == []
     assert in_db(lambda: (len(loaded(1).tasks), loaded(1).sitting.minutes.subjects)) == (2, "修建村道\n慰问老人")
+
+
+def test_outsider_may_not_correct_a_task_from_text_that_is_closed_as_criticism(visitor, in_db):
+    feng = rewrite(entered(visitor, RIGHT), RIGHT.replace("罗耀祥", "李丽华"))
+    value = next(button["value"] for button in feng.page.document.all("button") if button.get("name") == "value")
+    with in_db:
+        loaded(1).sitting.minutes.is_criticism = True
+        with pytest.raises(RuleBroken, match="只给本支部和党建办查看"):
+            answer_task(loaded(1), value, by=person("liang"))
 
 
 @pytest.mark.parametrize("addition", ["\n散会。", "\n三、批评与自我批评"])
