@@ -65,7 +65,7 @@ def take_pictures(browser: Browser, address: str, folder: Path) -> None:
     with behind_door(browser, address, "Office:", DESKTOP) as page:
         photograph(page, folder / "stars.png")
     with behind_door(browser, address, "Judge:") as page:
-        page.locator("b:visible", has_text="14 / 17").wait_for()
+        page.locator("b:visible", has_text="12 / 15").wait_for()
         photograph(page, folder / "sheet.png")
         for title in ("安全与卫生", "办实事成效", "亮身份"):
             page.locator("[data-card]:visible", has_text=title).locator("label").first.click()
