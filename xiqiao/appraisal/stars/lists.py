@@ -67,7 +67,7 @@ def _held_stars(day: date, may_read: Callable[[Station], bool]) -> tuple[list[St
     for a place that no round settles in this way.
     """
     latest: dict[int, StarRecord] = {}
-    for record in star_records():  # latest first
+    for record in star_records(with_place_units=True):  # latest first
         if record.station.place_id not in latest and (not record.star or may_read(record.station)):
             latest[record.station.place_id] = record
     past_stars = [past for past in _last_past_stars() if past.place_id not in latest and _is_past_star_held(past, day)]

@@ -21,15 +21,15 @@ from xiqiao.rulebook.models import RuleRow
 from xiqiao.rulebook.queries import in_force
 
 
-def star_records(place_id: int | None = None) -> list[StarRecord]:
+def star_records(place_id: int | None = None, *, with_place_units: bool = False) -> list[StarRecord]:
     """Return the stars of decided and of signed rounds, latest first, for one place or for all."""
     has_stars = or_(Round.stage == Stage.DECIDED, and_(Round.signed_on.is_not(None), Round.stage != Stage.STOPPED))
     query = select(Station).join(Station.round).where(has_stars)
     if place_id is not None:
         query = query.where(Station.place_id == place_id)
-    query = query.options(
-        joinedload(Station.round), joinedload(Station.unit), joinedload(Station.place).joinedload(Place.unit)
-    )
+    query = query.options(joinedload(Station.round), joinedload(Station.unit), joinedload(Station.place))
+    if with_place_units:
+        query = query.options(joinedload(Station.place).joinedload(Place.unit))
     stations = list(db.session.scalars(query))
     order = _order_of({station.round for station in stations})
     stations.sort(key=lambda station: order[station.round_id], reverse=True)

@@ -103,8 +103,6 @@ def write_item(
     old_text = item.text
     for name, value in values.items():
         setattr(item, name, value)
-    if old_text and old_text != item.text:
-        note_lost_quotes(meeting, item, old_text)
     if old_words != _closable_words(item):
         item.writer_id = by.id if by and (item.writer_id == by.id or not any(old_words)) else None
     if set(criticism_in(item)).difference(old_sentences) and (item.is_minutes or not old_sentences):
@@ -112,6 +110,8 @@ def write_item(
     item.changed_at = at
     item.changed_by_name = by_name
     item.bump_version()
+    if old_text and old_text != item.text:
+        note_lost_quotes(meeting, item, old_text)  # last, since its query flushes the item and so indexes it
     if is_new_session:
         audit_log("meeting.item_written", by=by, about=meeting, number=item.position)
 
