@@ -37,7 +37,7 @@ def test_desk_asks_for_a_lecturer_if_a_bulk_move_removed_the_previous_one(todo):
     assert todo("feng", "还缺") == []
 
 
-def test_desk_asks_for_next_years_holidays_from_november_until_complete(without_2027, todo, monkeypatch):
+def test_desk_asks_for_the_next_holiday_notice_from_november_until_it_is_complete(without_2027, todo, monkeypatch):
     def asked(*day, login="lin"):
         monkeypatch.setattr(desk, "today", lambda: date(*day))
         return [" ".join(line[:3]) for line in todo(login, "放假")]
@@ -53,7 +53,7 @@ def test_desk_asks_for_next_years_holidays_from_november_until_complete(without_
     assert asked(2026, 12, 20) == [], "that a festival is worked is an answer too"
 
 
-def test_the_clerk_is_led_to_the_list_of_todays_party_day(todo):
+def test_desk_links_the_clerk_to_the_reply_list_on_the_party_day(todo):
     event = published(day=today(), title="今日党日", **whole_days())
     for other in ({"unit": "东二"}, {"day": soon(1)}, {"kinds": ["talk"]}):
         published(title="今日别的", **{"day": today()} | whole_days() | other)

@@ -63,7 +63,7 @@ def is_record_wanted(event):
 
 
 @pytest.mark.both_engines
-def test_guest_branch_joining_a_joint_day_replaces_its_own_day_until_undone(visitor, todo):
+def test_joining_a_joint_day_replaces_the_party_day_of_the_guest_branch(visitor, todo):
     joint, own, feng, host = joint_day(), own_day(), visitor("feng"), visitor("jie")
     own_day(date(2032, 1, 5), "一月")
     excuse(loaded(own.id), "何炳坤", "住院")
@@ -93,7 +93,7 @@ def test_legacy_keep_and_replace_buttons_still_work(visitor, todo):
 
 
 @pytest.mark.parametrize("own_date", [DAY, date(2031, 12, 20), None])
-def test_declining_guest_stays_off_the_joint_day_when_its_own_day_is_moved_or_cancelled(visitor, todo, own_date):
+def test_declined_joint_day_stays_declined_if_the_guest_moves_or_cancels_its_party_day(visitor, todo, own_date):
     joint, own, feng, host = joint_day(), own_date and own_day(own_date), visitor("feng"), visitor("jie")
     path = f"/calendar/events/{joint.id}"
     assert len(todo("feng", "是否一起办")) == 1
@@ -114,7 +114,7 @@ def test_declining_guest_stays_off_the_joint_day_when_its_own_day_is_moved_or_ca
     assert (len(todo("feng", "是否一起办")), loaded(joint.id).co_holders) == (1, [unit("东一")])
 
 
-def test_joining_guest_stays_on_the_joint_day_after_new_events_and_moves(visitor, todo):
+def test_accepted_joint_day_stays_accepted_after_events_are_added_or_moved(visitor, todo):
     joint = joint_day()
     decide(visitor("feng"), joint)
     own_day()
@@ -124,14 +124,14 @@ def test_joining_guest_stays_on_the_joint_day_after_new_events_and_moves(visitor
     assert (sorted(on_card()), todo("feng", "是否一起办")) == (["一月", "联合", "自己"], [])
 
 
-def test_joining_from_a_stale_page_does_not_cancel_a_newly_planned_day(visitor):
+def test_joining_from_a_stale_page_does_not_cancel_a_newly_planned_party_day(visitor):
     path, feng = f"/calendar/events/{joint_day().id}", visitor("feng")
     page, own = feng.open(path), own_day()
     assert "刚刚变了" in feng.submit(page, f"{path}/invitation", act="join")
     assert loaded(own.id).state is EventState.PUBLISHED
 
 
-def test_declining_after_joining_restores_the_guest_branchs_own_day(visitor):
+def test_declining_after_joining_restores_the_party_day_of_the_guest_branch(visitor):
     joint, feng = joint_day(), visitor("feng")
     own_day()
     decide(feng, joint)
@@ -153,7 +153,7 @@ def test_declining_is_refused_once_the_guest_has_arrivals_or_a_record(visitor):
     decide(feng, of_host, "decline")
 
 
-def test_joining_announces_the_changed_place_only_to_the_guests_members(visitor):
+def test_joining_announces_the_changed_place_only_to_members_of_the_guest_branch(visitor):
     joint = joint_day(host="东二")
     edit(own_day(), place_words="祠堂")
     db.session.execute(delete(EventChange))
@@ -228,7 +228,7 @@ def test_each_branch_of_a_joint_day_needs_its_own_record(visitor):
     assert not is_record_wanted(joint)
 
 
-def test_joining_is_refused_if_the_guests_own_day_has_a_record(visitor):
+def test_joining_is_refused_if_the_party_day_of_the_guest_branch_has_a_record(visitor):
     joint, own = joint_day(ago(500)), own_day(ago(500))
     start_record(outline_of(own, [own.unit]), event=own)
     assert "已经有会议记录" in decide(visitor("feng"), joint, status=None)
@@ -236,7 +236,7 @@ def test_joining_is_refused_if_the_guests_own_day_has_a_record(visitor):
 
 
 @pytest.mark.parametrize("is_invited", [False, True])
-def test_joint_record_marks_each_branch_present_from_its_own_event_of_that_day(visitor, is_invited):
+def test_joint_record_takes_attendance_from_the_same_day_event_of_each_branch(visitor, is_invited):
     own, other_day = own_day(ago(500)), own_day(ago(540))
     host = joint_day(ago(500), "东二") if is_invited else published("东二", ago(500))
     for event, name in ((own, "何炳坤"), (other_day, "李丽华"), (host, "谭永福")):
@@ -251,7 +251,7 @@ def test_joint_record_marks_each_branch_present_from_its_own_event_of_that_day(v
     assert ("现在是实到 2 人" in page, "已开始，还没有定稿" in page) == (True, True)
 
 
-def test_select_all_on_the_hosts_list_skips_the_guest_branchs_members(visitor):
+def test_select_all_by_the_host_skips_members_of_the_guest_branch(visitor):
     path = f"/calendar/events/{joint_day(ago(500)).id}/replies"
 
     def boxes(page):

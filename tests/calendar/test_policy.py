@@ -96,7 +96,7 @@ def test_calendar_permissions_match_the_policy_table(things, person):
     policy.check(TABLE, things, person)
 
 
-def test_author_of_an_act_keeps_access_until_their_role_ends(person):
+def test_author_of_a_bulk_action_can_manage_it_until_their_role_ends(person):
     act, jie = act_begun(), person("jie")
     act.by_id = jie.id
     assert verdict("keep_act", jie, act)

@@ -36,7 +36,7 @@ def test_first_event_of_a_kind_defaults_to_the_theme_that_mentions_the_kind(cont
         assert (theme and theme.name) == name
 
 
-def test_usual_theme_is_that_of_the_kinds_last_event_while_still_valid(context):
+def test_usual_theme_is_the_last_one_used_for_the_kind_unless_it_has_expired(context):
     theme = published(theme="做红色达人").theme
     published(theme="三会一课", kinds=("talk",))
     theme.until_year = 2030
@@ -93,7 +93,7 @@ def test_event_search_matches_place_or_date_and_shows_time_and_unit(app, person)
             assert list(days_found(person("lin"), words)) == hits
 
 
-def test_place_called_splits_text_into_a_known_place_and_a_room(context):
+def test_place_text_is_split_into_a_known_place_and_a_room(context):
     one(Place, name="西樵镇委党校").name = "听音湖"
     for words, place, room in (
         ("听音湖广场", "听音湖广场", ""),

@@ -55,7 +55,7 @@ def obstacle(unit):
     return EventsOnUnits().why_not_end(unit, today())
 
 
-def test_future_events_and_series_block_the_end_of_a_unit(eastern, repeat):
+def test_unit_with_future_events_or_series_cannot_be_dissolved(eastern, repeat):
     published("东九", today())
     cancel_event(published("东九", SOON), "停办")
     assert obstacle(eastern) is None

@@ -73,7 +73,7 @@ def test_each_scope_shows_an_event_to_the_expected_users(agenda):
             assert shown == {row[0].id for row in table if login in row[column]}, (scope, login)
 
 
-def test_guest_member_sees_the_host_branchs_events_until_the_stay_ends(context):
+def test_guest_member_sees_events_of_the_host_branch_until_the_stay_ends(context):
     visit = one(Fact, kind=FactKind.PARTICIPATION)
     for visit.kind, visit.until, is_guest in (
         (FactKind.PARTICIPATION, None, True),
@@ -86,7 +86,7 @@ def test_guest_member_sees_the_host_branchs_events_until_the_stay_ends(context):
 
 
 @pytest.mark.both_engines
-def test_committee_meeting_is_on_the_agenda_only_of_that_days_committee_members(agenda):
+def test_committee_meeting_is_on_the_personal_agenda_only_of_members_in_office_that_day(agenda):
     event = published("东一", DAY, kinds=("committee_meeting",))
     published("东一", DAY, kinds=("committee_meeting",), audience=["樵东村"])
     assert (own_ids("何炳坤"), agenda("hebo", Scope.BRANCH)[0].event) == ([], event)
@@ -96,14 +96,14 @@ def test_committee_meeting_is_on_the_agenda_only_of_that_days_committee_members(
         assert own_ids("李丽华") == [event.id] * sits, post.since
 
 
-def test_party_group_meeting_is_on_the_agenda_only_of_the_groups_members(context):
+def test_party_group_meeting_is_on_the_personal_agenda_only_of_group_members(context):
     event = published("东一", DAY, audience=["第一小组"])
     published("东一", DAY, kinds=("committee_meeting",), audience=["第一小组"])
     assert (own_ids("罗耀祥"), own_ids("何炳坤")) == ([event.id], [])
 
 
 @pytest.mark.both_engines
-def test_open_series_event_is_on_the_agenda_of_sign_ups_and_its_lecturer_only(repeat):
+def test_open_event_is_on_the_personal_agenda_only_of_its_lecturer_and_those_who_signed_up(repeat):
     series = repeat(
         "西樵镇",
         **TWELFTH | {"until": date(2030, 4, 30)},
@@ -120,7 +120,7 @@ def test_open_series_event_is_on_the_agenda_of_sign_ups_and_its_lecturer_only(re
     assert own_ids("何炳坤") == []
 
 
-def test_scopes_for_lists_the_viewers_scopes_with_the_default_first(person):
+def test_scopes_for_lists_the_available_scopes_with_the_default_first(person):
     assert scopes_for(viewer_of(person("liang")), Scope.MINE) == [Scope.MINE, Scope.VILLAGE, Scope.TOWN]
     in_group_of_village = _viewer_in([("/1/2/", UnitKind.VILLAGE), ("/1/2/9/", UnitKind.PARTY_GROUP)], kept_paths=())
     assert Scope.VILLAGE in scopes_for(in_group_of_village, Scope.MINE)
@@ -128,7 +128,7 @@ def test_scopes_for_lists_the_viewers_scopes_with_the_default_first(person):
     assert scopes_for(viewer_of(person("zhou")), Scope.TOWN) == [Scope.TOWN, Scope.BRANCH, Scope.MINE]
 
 
-def test_viewer_of_unit_includes_the_units_ancestors_and_subtree(context):
+def test_viewer_of_unit_includes_ancestors_and_subunits(context):
     assert viewer_of_unit(unit("樵东村")) == Viewer(None, {1, 3}, set(), {"/1/3/"}, ("/1/3/",))
 
 
@@ -136,7 +136,7 @@ def test_viewer_of_unit_includes_the_units_ancestors_and_subtree(context):
 
 
 @pytest.mark.both_engines
-def test_multi_branch_series_is_grouped_into_one_line_with_the_readers_event(repeat, person, agenda):
+def test_multi_branch_series_is_grouped_into_one_agenda_line(repeat, person, agenda):
     series = repeat("西樵镇", units=["东一", "东二", "西一"], **TWELFTH)
     events_of(series, "东一")[0].title = "改了名的"
     published("西樵镇", DAY, title="全镇大会", starts="8:00")
@@ -152,7 +152,7 @@ def test_multi_branch_series_is_grouped_into_one_line_with_the_readers_event(rep
     assert [event.unit.short_name for event in events] == ["西一", "东一", "东二"]
 
 
-def test_grouped_line_picks_the_readers_earliest_event_as_own_event(agenda):
+def test_own_event_of_a_grouped_line_is_the_earliest_event_of_the_reader(agenda):
     _, early, other, _ = (
         published("东一", DAY, title=title, starts=starts)
         for title, starts in (("清塘", "15:00"), ("清塘", "9:00"), ("义诊", "8:00"), ("清塘", "10:00"))
@@ -184,7 +184,7 @@ def test_grouped_line_is_provisional_if_any_of_its_events_is_provisional(agenda)
     assert (agenda()[0].start_text(), agenda("feng", Scope.MINE)[0].has_open_day) == ("日子待定", True)
 
 
-def test_outreach_visits_are_visible_to_all_but_other_invitations_are_not(person, agenda):
+def test_outreach_visits_are_visible_to_all_but_other_invitation_only_events_are_not(person, agenda):
     """直联 is told to the whole town, and its lines are those of the wall; what it is about stays with the team."""
     for name, kind in (("樵东村", "outreach"), ("樵西村", "themed_outreach"), ("樵东村", "talk")):
         published(name, DAY, title="走访", kinds=(kind,), **invited("罗耀祥"))

@@ -35,7 +35,7 @@ def cached(person):
     return read
 
 
-def test_cached_agenda_is_refreshed_when_an_event_unit_or_series_changes(cached, repeat):
+def test_cached_agenda_is_refreshed_when_a_unit_a_series_or_an_event_changes(cached, repeat):
     assert cached("mai") == []
     series = repeat("樵东村", units=["东一", "东二"], since=DAY, until=DAY, title="党日")
     assert cached("mai") == ["党日 东一、东二"]
@@ -47,7 +47,7 @@ def test_cached_agenda_is_refreshed_when_an_event_unit_or_series_changes(cached,
     assert cached("mai") == ["学习 东一、东九，其中东一已取消"]
 
 
-def test_cached_agenda_hides_invitations_from_others_except_outreach_visits(cached):
+def test_cached_agenda_hides_invitation_only_events_from_outsiders_unless_they_are_outreach(cached):
     event = published("西一", DAY, title="商量", **invited("何炳坤"))
     assert [len(cached(login)) for login in ("lin", "mai", "hebo", "mai")] == [1, 0, 1, 0]
     loaded(event.id).kinds = [kind_of(OUTREACH)]

@@ -86,7 +86,7 @@ def test_card_hides_drafts_and_events_of_other_people(card, nobody):
             nobody.post(f"{card}/events/{key}/{verb}", answer="attend", status=404)
 
 
-def test_lecturers_card_opens_their_lecture_at_another_branch(card, nobody):
+def test_card_of_a_lecturer_opens_their_lecture_at_another_branch(card, nobody):
     lecturer = lecturer_named("程晓岚")
     lecturer.member_id = member(HOLDER).id
     key = published("西一", title="村史", lecturer=lecturer).id
@@ -129,7 +129,7 @@ def test_reply_on_the_card_is_confirmed_in_place_and_can_be_changed(card, nobody
     assert "改为参加 已回复请假" in nobody.open(card).words
 
 
-def test_reply_by_card_takes_one_tap_is_logged_and_may_get_a_reason_later(card, nobody):
+def test_one_tap_reply_on_the_card_is_logged_and_can_be_changed_to_leave(card, nobody):
     event = published(wants_reply=True, title="党课")
     path = f"{card}/events/{event.id}"
     assert nobody.fill_in(card, f"{path}/reply").location == card
@@ -154,7 +154,7 @@ def test_card_offers_the_waiting_list_when_an_event_is_full(card, nobody):
     assert logged(about=event)[3:] == [f"系统活动 游园：罗耀祥 {act}（罗耀祥，个人卡）" for act in ("候补", "退出报名")]
 
 
-def test_a_form_without_its_token_is_refused_without_advice_to_sign_in(card, nobody):
+def test_missing_csrf_token_on_the_card_gives_advice_to_reload_not_to_sign_in(card, nobody):
     refusal = nobody.post(f"{card}/events/1/reply", status=400, csrf_token="")
     assert ("刷新后再试一次" in refusal.words, "登录" in refusal.words) == (True, False)
 
@@ -169,7 +169,7 @@ def test_poster_page_shows_the_event_and_has_no_reply_form(nobody):
     assert not [form for form in page.document.forms if form["action"] != "/appearance"]
 
 
-def test_poster_page_is_404_for_drafts_invitations_and_unknown_uids(nobody):
+def test_poster_page_is_404_for_draft_invitation_only_or_unknown_events(nobody):
     uids = [plan_event(drawn_up()).uid, published(**invited("谭永福")).uid]
     for uid in [*uids, "0" * 32, "x", "%00", "a%00b", "長" * 40, "'--", "9" * 500]:
         nobody.open(f"/p/{uid}", status=404)

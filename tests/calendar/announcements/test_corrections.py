@@ -35,7 +35,7 @@ def cancel_and_restore(event):
 
 
 @pytest.mark.parametrize("correct", [move_and_return, cancel_and_restore])
-def test_card_notice_and_picture_say_that_a_change_was_taken_back(card, visitor, correct):
+def test_restored_event_is_marked_as_restored_on_the_card_and_in_its_notice(card, visitor, correct):
     event = published(day=soon(7))
     correct(event)
     assert re.search("已恢复.*台风", visitor().open(card).words)

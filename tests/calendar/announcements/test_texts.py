@@ -52,7 +52,7 @@ def words_of(event):
     return [line.text for line in Document(io.BytesIO(word_of([notice_paper(event)]))).paragraphs if line.text]
 
 
-def test_notice_gives_all_details_and_stops_asking_for_replies_once_cancelled(context):
+def test_notice_lists_all_event_details_and_asks_for_replies_unless_cancelled(context):
     route = one(Route, id=1)
     event = published(
         day=DAY,
@@ -107,7 +107,7 @@ def test_notice_gives_all_details_and_stops_asking_for_replies_once_cancelled(co
     ]
 
 
-def test_notice_asks_for_sign_ups_for_open_events_but_not_for_invitations(context):
+def test_notice_asks_for_sign_ups_for_an_open_event_but_not_an_invitation_only_one(context):
     paper = words_of(activity(day=DAY, kinds=("talk", "training"), reply_until=at(DAY, "0:00")))
     assert "举行谈心谈话、学习培训，" in paper[2]
     assert (paper[1], paper[-3]) == ("各单位：", f"四、有关要求：请报名，到{short_day(DAY - ONE_DAY)}为止")
@@ -149,7 +149,7 @@ def test_notice_of_a_moved_event_shows_only_its_latest_move(visitor):
         feng.open(f"/calendar/events/{draft}/{part}", status=404)
 
 
-def test_notice_of_a_town_series_shows_the_theme_and_the_branchs_place_and_phone(repeat):
+def test_notice_of_a_town_series_shows_the_monthly_topic_and_local_place_and_phone(repeat):
     def notice(place_words):
         series = repeat("西樵镇", units=["东一"], until=date(2026, 9, 30), place_words=place_words, contact="党建办")
         return events_of(series)[0]
@@ -172,7 +172,7 @@ def test_notice_of_a_town_series_shows_the_theme_and_the_branchs_place_and_phone
     assert "月主题：" not in event_text(published(day=date(2026, 9, 9), kinds=("talk",)))
 
 
-def test_branchs_own_place_appears_in_reminder_sign_in_sheet_and_record(repeat, visitor, monkeypatch):
+def test_branch_station_is_named_in_the_reminder_sign_in_sheet_and_record(repeat, visitor, monkeypatch):
     series = repeat("西樵镇", units=["东一"], until=date(2026, 9, 30), place_words="各支部党群服务站", wants_reply=True)
     event = events_of(series)[0]
     with monkeypatch.context() as before:

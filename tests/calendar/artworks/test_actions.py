@@ -114,7 +114,7 @@ def test_artwork_needs_a_text_or_valid_file_when_sent_or_edited(visitor):
     assert "现有文件：月色.jpg。" in hebo.fill_in(edit, status=422, title="")
 
 
-def test_holder_can_enter_an_artwork_on_behalf_of_its_author(visitor):
+def test_organiser_can_submit_an_artwork_on_behalf_of_its_author(visitor):
     take_works()
     feng = visitor("feng")
     feng.fill_in(SEND, **POEM, author="关树根")

@@ -122,7 +122,7 @@ def test_bulk_place_change_cancellation_and_restoration_can_be_undone(context):
     ]
 
 
-def test_undoing_a_move_revives_replies_for_the_old_day_only(context):
+def test_undoing_a_move_restores_the_replies_given_before_the_move(context):
     event = published(day=DAY, wants_reply=True)
     answer(event, "罗耀祥")
     excuse(event, "李丽华")
@@ -153,7 +153,7 @@ def test_undoing_a_move_restores_the_sign_ups_and_queue_of_the_old_day(context):
         assert " ".join(row.state.value for row in sign_ups_of(event)) == queue, "a place was added meanwhile"
 
 
-def test_worker_finishes_a_bulk_act_and_skips_events_changed_meanwhile(three, monkeypatch):
+def test_worker_finishes_a_bulk_move_and_skips_events_changed_meanwhile(three, monkeypatch):
     monkeypatch.setattr(acts, "PORTION", 1)
     act = act_on(three, by=account("lin"), day=str(DAY), day_off=str(DAY))
     assert [(event.day, event.day_off) for event in three] == [(NEXT, None), (DAY, None), (DAY, None)]
@@ -171,7 +171,7 @@ def test_worker_finishes_a_bulk_act_and_skips_events_changed_meanwhile(three, mo
     assert units_by_outcome(act) == (["东一", "西一"], ["东二"])
 
 
-def test_bulk_act_and_undo_skip_unchangeable_events_with_a_reason(context):
+def test_bulk_action_and_its_undo_give_a_reason_for_each_skipped_event(context):
     hall = hall_of(unit("东一"))
     gone, draft = (plan_event(drawn_up("东二", DAY, place=place)) for place in (None, hall))
     open_day, cancelled, closed = (
@@ -206,7 +206,7 @@ def test_bulk_act_and_undo_skip_unchangeable_events_with_a_reason(context):
     )
 
 
-def test_undoing_a_half_done_act_reverts_done_events_and_skips_the_rest(three, monkeypatch):
+def test_undoing_an_unfinished_bulk_move_reverts_the_events_moved_so_far(three, monkeypatch):
     monkeypatch.setattr(acts, "PORTION", 1)
     act, other = act_on(three), act_on(three, ActKind.PUBLISH)
     undo_act(act, by=account("zhou"), at=now())
@@ -217,7 +217,7 @@ def test_undoing_a_half_done_act_reverts_done_events_and_skips_the_rest(three, m
     assert units_by_outcome(act) == (list(BRANCHES), []), "it is true of all that nothing moves"
 
 
-def test_undo_keeps_and_reports_events_changed_since(context):
+def test_undo_skips_and_reports_events_that_changed_after_the_bulk_move(context):
     events = moved, off, elsewhere, edited = [
         published(unit, DAY, place_words="礼堂") for unit in ("西一", "西一", "东二", "东一")
     ]
@@ -257,7 +257,7 @@ def test_bulk_publish_uses_one_timestamp_and_skips_incomplete_drafts(context, mo
     assert (ready.state, told_of(ready)) == (EventState.DRAFT, [])
 
 
-def test_bulk_move_clears_a_booked_hall_or_lecturer_and_flags_the_event(context):
+def test_bulk_move_removes_a_hall_or_lecturer_that_is_booked_at_the_new_time(context):
     hall, lecturer = hall_of(unit("东一")), lecturer_named("何炳坤")
     roofless, silent = (
         published(day=DAY, place=hall, lecturer=one(Lecturer, id=2)),
@@ -331,7 +331,7 @@ def test_reply_stays_valid_after_a_same_day_move_while_the_hours_overlap(context
     assert db.session.scalar(valid) == event.is_answered_by(hours) == 0
 
 
-def test_undo_skips_events_that_have_begun_since_the_bulk_act(context):
+def test_undo_skips_events_that_have_begun_since_the_bulk_move(context):
     begun = published("东一", today() - ONE_DAY)
     undo(act_on([begun], ActKind.CANCEL))
     assert begun.state is EventState.PUBLISHED
@@ -342,7 +342,7 @@ def test_undo_skips_events_that_have_begun_since_the_bulk_act(context):
         assert all_of(act, ActEventState.KEPT) == [(event.id, "已经开始或者过了日子。")]
 
 
-def test_allowed_events_filters_by_state_and_date_for_each_kind_of_bulk_act(context):
+def test_allowed_events_filters_by_state_and_date_for_each_bulk_action(context):
     for state in EventState:
         for days in (-1, 1):
             event = published(day=today() + days * ONE_DAY, title=f"{state.value}{days:+}", cost="试验")

@@ -48,7 +48,7 @@ def test_single_events_are_copied_as_drafts_to_the_same_day_of_the_month(copy):
     assert logged(about=old.unit)[-1].endswith("沿用2026年9月的安排到2026年10月，1 次")
 
 
-def test_copy_landing_on_a_day_off_is_postponed_within_its_month(copy):
+def test_copied_event_is_moved_from_a_day_off_to_a_working_day_of_the_same_month(copy):
     for day in (31, 1, 10, 17):
         published("西一", date(2026, 3, day))
     assert [event.day.day for event in copy(date(2026, 3, 1))] == [8, 10, 19, 30], (
@@ -57,7 +57,7 @@ def test_copy_landing_on_a_day_off_is_postponed_within_its_month(copy):
     assert copy(date(2026, 3, 1), SEPTEMBER)[-1].day == date(2026, 9, 30)
 
 
-def test_series_and_cancelled_undated_or_existing_events_are_not_copied(copy, repeat):
+def test_month_copy_skips_recurring_cancelled_undated_and_duplicate_events(copy, repeat):
     repeat("西一")
     published("西一", SEPTEMBER, title="日子待定的").is_provisional = True
     cancel_event(published("西一", SEPTEMBER, title="取消的"), "停办")

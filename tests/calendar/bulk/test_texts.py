@@ -34,7 +34,7 @@ def sent(there, elsewhere, state=ActState.UNDONE, parent_id=None, kind=ActKind.M
     return message(act, there, elsewhere, lacking)
 
 
-def test_each_bulk_act_and_its_undo_have_a_complete_message():
+def test_each_bulk_action_and_its_undo_have_the_expected_message():
     old, new = (f"{short_day(date(2027, 1, day))} 全天" for day in (5, 6))
     as_before, told = f"时间：{old}|地点：祠堂", {"what": "党课", "hours": "全天", "where": "祠堂", "wants_reply": True}
     for kind, done, undone in (
@@ -65,14 +65,14 @@ def test_message_lists_the_affected_units_if_few_and_otherwise_the_exceptions():
         assert sent(there, elsewhere, parent_id=parent_id).endswith(f"，钟点不变\n地点不变。\n{lines}\n党建办　1月3日")
 
 
-def test_message_is_empty_for_mixed_events_or_an_empty_or_unfinished_undo():
+def test_bulk_message_is_empty_for_dissimilar_events_or_an_ineffective_or_unfinished_undo():
     assert sent([], ["东一"]) == sent(["东一"], [], ActState.UNDOING) == sent([], [], is_known=False) == ""
     assert sent(["东一"], [], day=None) == sent([], [], ActState.DONE, kind=ActKind.PUBLISH, title="") == "", (
         "events on several days, or with several titles"
     )
 
 
-def test_bulk_act_title_names_the_reason_the_days_and_the_units():
+def test_title_of_a_bulk_action_names_its_reason_days_and_units():
     day = date(2027, 1, 11)
     for kind, last, by_days, text in (
         (ActKind.MOVE, day, 1, "1月11日 → 12日"),
@@ -87,7 +87,7 @@ def test_bulk_act_title_names_the_reason_the_days_and_the_units():
         assert title_of(kind, selection, "台风", by_days=by_days, new_place="礼堂") == f"台风，{text}，东一"
 
 
-def test_selection_of_summarises_what_the_selected_events_have_in_common(context):
+def test_selection_summarises_what_its_events_have_in_common(context):
     day = date(2027, 1, 5)
     course = published("东一", day + ONE_DAY, title="培训", ends="64:00", place_words="祠堂", wants_reply=True)
     draft = plan_event(drawn_up("东二", day, title="党课", ends="24:30", place_words=""))

@@ -26,7 +26,7 @@ from xiqiao.resources.models import Lecturer, Place
 DAY = date(2030, 3, 15)
 
 
-def test_date_hint_describes_the_typed_day_with_the_fields_guessed_year(visitor, monkeypatch):
+def test_date_hint_guesses_the_missing_year_and_describes_the_typed_day(visitor, monkeypatch):
     monkeypatch.setattr(date_views, "today", lambda: date(2026, 12, 23))
     hebo = visitor("hebo")
     for asked, words in (
@@ -179,7 +179,7 @@ class Form(QueryForm):
     moved = BlankDayField("改到")
 
 
-def test_day_field_takes_the_typed_or_picked_day_whichever_changed(app, monkeypatch):
+def test_day_field_uses_whichever_of_the_typed_and_picked_days_was_changed(app, monkeypatch):
     monkeypatch.setattr(clock, "now", lambda: datetime(2026, 12, 23, tzinfo=UTC))
     first, ninth = "2027-03-01", "2027-03-09"
     for name, typed, picked, was, found in (

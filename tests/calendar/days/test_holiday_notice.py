@@ -30,7 +30,7 @@ def test_real_notices_give_warnings_only_for_their_advisory_sentences(year):
     assert all(words in sentence for words, sentence in zip(advice, found, strict=True))
 
 
-def test_missing_festivals_and_sentences_without_days_are_named():
+def test_holiday_notice_warnings_list_missing_festivals_and_ignored_sentences():
     text = "请安排好值班休息。10月25日印发。2027-1-2 放假 元旦。元旦：1月1日放假。2月6日上班。4月5日、5月1日、6月9日、9月15日放假"
     assert HolidayYear(2027).doubts(text) == [
         "春节（2027年2月6日）不在放假日里。",

@@ -30,7 +30,7 @@ def test_a_year_is_official_once_its_notice_names_all_festivals(context):
     assert 2028 in known_days().official
 
 
-def test_next_years_notice_overrides_days_in_december(context):
+def test_holiday_notice_can_override_december_days_of_the_previous_year(context):
     """The notice for 2019 worked a Saturday of 2018."""
     enter_notice(2019, NOTICES[2019])
     enter_notice(2018, "2018-12-29 休 冬休")
@@ -52,7 +52,7 @@ def test_office_head_can_paste_preview_and_save_a_holiday_notice(visitor):
     assert ("国办发明电〔2027〕1号" in page, "未录全" in page) == (True, True)
 
 
-def test_notice_for_2027_is_bundled_and_an_entered_one_overrides_it(context):
+def test_entered_holiday_notice_overrides_the_bundled_one_for_2027(context):
     assert add_working_days(date(2027, 2, 4), 6, known_days()) == Deadline(date(2027, 2, 19), False, "")
     enter_notice(2027, "2027-2-15 休 本镇加放", is_whole=False)
     assert [day for day in known_days().arranged if day.year == 2027] == [date(2027, 2, 15)]

@@ -66,7 +66,7 @@ def test_start_text_of_a_multi_day_event_names_its_first_day_on_later_days():
         assert texts == [f"{first_day}（暂定）", f"2020年12月5日 周六开始，到{until}（暂定）"]
 
 
-def test_midnight_is_the_end_of_the_last_day():
+def test_midnight_end_is_shown_as_24_00_of_the_last_day():
     event = event_at("9:00", "48:00")
     assert date_format.time_text(event) == "09:00至12月6日 周日 24:00"
     assert date_format.time_text_on(event, event.last_day).endswith("到12月6日 周日 24:00")

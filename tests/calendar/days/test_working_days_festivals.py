@@ -20,14 +20,14 @@ def checks(name):
 KNOWN_WRONG = "2057-09-28"
 
 
-def test_a_day_has_the_lunar_date_of_the_reference():
+def test_lunar_dates_match_the_reference_table():
     for row in checks("lunar-checks.csv"):
         found = lunar_day(date.fromisoformat(row["solar"]))
         expected = tuple(int(row[name]) for name in ("lunar_year", "lunar_month", "lunar_day", "leap"))
         assert (found.year, found.month, found.day, found.is_leap) == expected or row["solar"] >= KNOWN_WRONG, row
 
 
-def test_solar_terms_fall_on_the_days_of_the_reference():
+def test_solar_terms_match_the_reference_table():
     expected = {row["solar"]: row["term"] for row in checks("solar-terms.csv")}
     days = days_between(date(2024, 1, 1), date(2030, 12, 31))
     assert {day.isoformat(): found.term for day in days if (found := lunar_day(day)).term} == expected
@@ -58,7 +58,7 @@ def test_lunar_festival_is_not_repeated_in_a_leap_month():
 
 @pytest.mark.parametrize(("day", "known"), [(date(1900, 1, 30), False), (date(1900, 1, 31), True),
                                             (date(2101, 1, 28), True), (date(2101, 1, 29), False)])  # fmt: skip
-def test_outside_the_years_of_the_library_there_is_no_lunar_day(day, known):
+def test_lunar_day_is_none_outside_the_supported_years(day, known):
     assert (lunar_day(day) is not None) is known
 
 

@@ -47,7 +47,7 @@ def test_later_start_never_gives_an_earlier_deadline(start, later, count, days):
 
 
 @given(any_day, st.integers(0, 200), st.integers(0, 200), calendars)
-def test_counts_of_neighbouring_spans_add_up(one, more, still_more, days):
+def test_working_day_counts_of_adjacent_periods_add_up(one, more, still_more, days):
     two = one + timedelta(days=more)
     three = two + timedelta(days=still_more)
     whole = working_days_between(one, three, days)

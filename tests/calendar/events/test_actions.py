@@ -78,7 +78,7 @@ def test_event_of_several_kinds_gets_the_widest_audience():
         assert whose_of([Kind(whose=each) for each in widening[:count]]) is whose
 
 
-def test_audience_text_and_layer_are_derived_from_the_events_units(context):
+def test_audience_text_and_layer_are_derived_from_the_units_of_the_event(context):
     for plan, text in (
         (
             drawn_up("樵东村", audience=["东一", "东二"], kinds=["committee_meeting", "party_lecture"]),
@@ -152,7 +152,7 @@ def test_publication_is_revocable_for_half_an_hour_unless_somebody_responded(con
     assert logged(about=fresh)[2:] == ["系统撤回了刚发布的活动 十二月主题党日", "系统删除了活动草稿 十二月主题党日"]
 
 
-def test_incomplete_or_unavailable_plan_cannot_be_published(context):
+def test_publishing_is_refused_for_missing_details_or_a_closed_place_route_or_lecturer(context):
     hall, route, lecturer = one(Place, id=1), one(Route, id=1), one(Lecturer, id=1)
     hall.opened_on = SUNDAY
     for resource, day in ((hall, SUNDAY), (route, DAY), (lecturer, DAY)):
@@ -245,7 +245,7 @@ def test_replacing_an_invitee_counts_as_a_change_and_is_announced(context):
     assert "不能再改" in refusal_of(usual(invite_anew), event, [])
 
 
-def test_deadlines_move_by_whole_days_and_stay_within_the_event(context):
+def test_moving_an_event_shifts_its_deadlines_but_never_past_the_event(context):
     event = published(day=SUNDAY, reply_until=at(SUNDAY, "9:00"), artworks_until=SUNDAY)
     for day, starts, deadline in ((DAY, "15:00", "9:00"), (SUNDAY, "7:00", "7:00"), (DAY, "19:00", "19:00")):
         put_off(event, day, starts, "24:00")
@@ -266,7 +266,7 @@ def test_moved_whole_day_event_stays_whole_day_unless_given_hours(context):
 # -- ending it
 
 
-def test_undated_event_stays_undated_after_cancel_and_restore_until_moved(context):
+def test_restored_undated_event_stays_undated_until_it_is_moved(context):
     event = published(day=DAY, ends="240:00")
     event.is_provisional = True  # as a plan has it: on one of these days
     cancel_event(event, "台风")
@@ -351,6 +351,6 @@ def test_provisional_reason_differs_for_series_and_single_events():
     assert [Event(series_id=key).provisional_reason[:4] for key in (1, None)] == ["时间暂定", "具体日子"]
 
 
-def test_reply_entered_on_behalf_names_who_entered_it():
+def test_reply_entered_for_another_member_names_who_entered_it():
     replies = (Reply(member=Member(name="何炳坤"), by_name=name) for name in ("何炳坤", "何炳坤，个人卡", "冯月好"))
     assert [reply.entered_by for reply in replies] == ["", "", "冯月好"]

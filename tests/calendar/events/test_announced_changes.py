@@ -48,7 +48,7 @@ def test_simultaneous_changes_are_grouped_under_the_earliest_event():
         assert "|".join(heard(*changes, change(what, event(7), "8:00"))).replace(what, "#") == texts
 
 
-def test_move_of_a_finished_event_is_announced_until_its_original_day_ends():
+def test_move_of_a_finished_event_is_announced_until_the_end_of_the_original_day():
     changes = [
         change("moved", event(key, series_id=1), old_day=day) for key, day in enumerate((None, DAY - ONE_DAY, DAY))
     ]

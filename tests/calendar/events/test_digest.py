@@ -134,7 +134,7 @@ def test_urgent_changes_at_night_are_sent_together_in_the_morning(group, clock):
     assert [line[3] for line in body.splitlines()[::2]] == ["先", "后"]
 
 
-def test_no_change_is_in_two_messages(group, clock):
+def test_each_change_is_sent_in_only_one_message(group, clock):
     first, second = town(title="先"), town(soon(10), title="后")
     call_off(first, clock())
     send_all()
@@ -171,7 +171,7 @@ def test_move_from_or_to_today_is_sent_at_once(group, clock, planned, moved_to, 
     assert "取消：" in bodies(group)[-1], "although the change has the id of a deleted one"
 
 
-def test_only_town_wide_events_without_invitations_go_to_channels(group, clock):
+def test_branch_village_and_invitation_only_events_are_not_sent_to_channels(group, clock):
     for unit, more in (("东一", {}), ("樵东村", {}), ("西樵镇", invited("何炳坤") | {"audience": ["西樵镇"]})):
         published(unit, soon(1), **more)
         call_off(published(unit, soon(9), **more), clock())
@@ -198,7 +198,7 @@ def test_message_after_worker_downtime_omits_past_events(group, clock):
 # -- once a day
 
 
-def test_digest_lists_tomorrows_events_and_yesterdays_changes(group, clock):
+def test_digest_lists_events_of_the_next_day_and_changes_of_the_previous_day(group, clock):
     town(soon(1), title="晚会", starts="19:00", ends="20:00")
     town(soon(1), title="动员大会")
     town(today(), title="今天开始的", ends="40:00")

@@ -145,12 +145,12 @@ def test_weekly_or_quarterly_change_neither_duplicates_nor_loses_an_event(repeat
         assert " | ".join(days) == expected
 
 
-def test_last_month_keeps_its_old_date_if_the_new_date_is_after_the_series_end(repeat, change):
+def test_final_event_keeps_its_date_if_the_new_date_is_after_the_series_end(repeat, change):
     following = change(repeat(), rhythm=TWELFTH, until=date(2026, 12, 10))
     assert dates_of(following) == "11-12已改期 12-07已发布"
 
 
-def test_a_change_without_a_difference_announces_nothing(repeat, change):
+def test_saving_an_unchanged_series_announces_nothing(repeat, change):
     event = events_of(change(repeat(window_days=1)))[0]
     assert (event.version, told_of(event), event.window_since, event.window_until) == (1, [], None, None)
 
@@ -235,7 +235,7 @@ def test_ending_a_series_cancels_later_published_events_and_keeps_earlier_ones(r
     assert series.planned_until == date(2027, 9, 1)
 
 
-def test_ending_a_series_spares_an_event_that_was_moved_before_the_end_date(repeat, change):
+def test_ending_a_series_keeps_an_event_that_was_moved_to_a_day_before_the_end(repeat, change):
     last_day = date(2026, 11, 5)
     for action in (end, partial(change, unit="西一")):
         series = repeat(since=NOVEMBER, until=last_day, units=["东一", "东二", "机关一支部"])
@@ -277,7 +277,7 @@ def test_legacy_job_to_end_a_series_still_runs(repeat, in_batches):
     assert dates_of(series) == "09-07草稿 10-08草稿 09-07草稿 10-08草稿"
 
 
-def test_ending_a_just_published_series_deletes_its_unanswered_events(repeat):
+def test_ending_a_newly_published_series_deletes_its_events_without_replies(repeat):
     series, moment = repeat(wants_reply=True), at(AUGUST, "14:50")
     events = events_of(series)
     answer(events[-1], "罗耀祥", at=moment)
@@ -304,7 +304,7 @@ def test_worker_plans_the_remaining_units_in_the_background(repeat, change, in_b
     assert re.fullmatch("周小敏.*原因：场地调整", told_of(events_of(following)[-1])[-1])
 
 
-def test_conflicting_event_aborts_a_direct_change_but_is_skipped_by_the_worker(repeat, change, in_batches):
+def test_unchangeable_event_aborts_an_immediate_series_change_but_not_a_background_one(repeat, change, in_batches):
     series = repeat(audience_kind=Audience.OPEN)
     enter(events_of(series)[2], "罗耀祥", at=LATE)
     db.session.commit()
@@ -321,7 +321,7 @@ def test_conflicting_event_aborts_a_direct_change_but_is_skipped_by_the_worker(r
     assert refusing_events(following, AUGUST) == []
 
 
-def test_series_can_be_changed_to_begin_earlier_but_todays_event_is_kept(repeat, change):
+def test_series_can_be_changed_to_begin_earlier_without_changing_an_event_held_today(repeat, change):
     series = repeat(since=NOVEMBER)
     put_off(events_of(series)[0], AUGUST, "19:00", "20:00")
     events = events_of(change(series, SEPTEMBER, place_words="礼堂"))

@@ -72,7 +72,7 @@ def test_feed_header_has_its_name_and_refresh_interval():
     ]
 
 
-def test_the_time_zone_is_one_block_of_standard_time():
+def test_feed_time_zone_has_a_single_standard_time_block():
     assert [line for line in unfolded(feed()) if line.startswith(("BEGIN:STANDARD", "TZID", "TZOFFSET"))] == [
         "TZID:Asia/Shanghai",
         "BEGIN:STANDARD",

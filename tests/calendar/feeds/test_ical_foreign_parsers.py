@@ -28,12 +28,12 @@ def test_vobject_validates_the_feed_and_sees_its_events():
     assert seen == SEEN | {(WHOLE_DAY.title, WHOLE_DAY.starts, WHOLE_DAY.ends)}
 
 
-def test_ics_library_reads_the_feeds_events():
+def test_ics_library_reads_the_events_of_the_feed():
     events = ics.Calendar(CONTENT).events
     assert {(each.name, each.begin.datetime, each.end.datetime) for each in events if not each.all_day} == SEEN
 
 
-def test_vobject_and_ics_read_the_one_alarm():
+def test_vobject_and_ics_libraries_read_the_alarm_in_the_feed():
     events = vobject.readOne(CONTENT, validate=True).vevent_list
     alarms = [alarm for each in events for alarm in each.contents.get("valarm", ())]
     assert [(alarm.description.value, alarm.trigger.value) for alarm in alarms] == [("明天：有提醒的", -AHEAD)]

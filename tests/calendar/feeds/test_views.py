@@ -38,7 +38,7 @@ def test_card_offers_an_ics_file_with_an_alarm_and_instructions_for_wechat(visit
     visitor().open(link.replace(code, f"{code}0"), status=404)
 
 
-def test_invited_lecturers_card_refuses_the_calendar_file_of_a_draft(visitor):
+def test_ics_file_of_a_draft_is_404_on_the_card_of_its_invited_lecturer(visitor):
     code = issue_card(member("何炳坤"), by=account("feng"), at=now()).code
     draft = plan_event(drawn_up(lecturer=lecturer_named("何炳坤")))
     draft.asked_at = now()

@@ -43,7 +43,7 @@ def guide(context):
     return made
 
 
-def test_office_desk_reminds_of_an_unpublished_monthly_guide(guide, todo, monkeypatch):
+def test_office_desk_shows_a_reminder_for_an_unpublished_monthly_guide(guide, todo, monkeypatch):
     june = write(2029, 6)
     assert [month_without_guide(date(2029, *day)) for day in ((5, 24), (6, 23), (6, 24))] == [
         None,
@@ -125,7 +125,7 @@ def test_guide_is_written_published_and_applied_to_an_event(visitor):
     assert re.findall("周小敏(..)了2029年5月指引", str(logged(about=guide))) == ["编写", "发布", "编写", "撤回"]
 
 
-def test_a_stale_guide_shows_both_versions(visitor):
+def test_stale_guide_form_shows_both_versions(visitor):
     zhou, lin, path = visitor("zhou"), visitor("lin"), "/calendar/guides/2029/6/edit"
     early, late = zhou.open(path), lin.open(path)
     zhou.submit(early, path, status=303, topic="周小敏写的", version="7")
@@ -135,7 +135,7 @@ def test_a_stale_guide_shows_both_versions(visitor):
     assert one(MonthlyGuide, year=2029, changed_by_name="林素芬").topic == "林素芬写的"
 
 
-def test_a_corrected_guide_reaches_the_coming_events_whose_text_is_unedited(guide, person):
+def test_correcting_a_guide_updates_its_unedited_copies_in_upcoming_events(guide, person):
     kept, edited, past = (published(day=day, content="先点名") for day in (None, None, ago(3)))
     for event in (kept, edited, past):
         take_guide(event, guide, by=person("feng"), at=now())

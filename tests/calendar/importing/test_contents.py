@@ -40,7 +40,7 @@ def new_events(batch):
     return [loaded(key) for key in db.session.scalars(select(Event.id).where(Event.batch_id == batch.id)).all()]
 
 
-def test_undated_row_fills_the_content_of_that_months_event_until_rolled_back(repeat):
+def test_row_with_only_a_month_fills_the_content_of_the_series_event_in_that_month(repeat):
     months = {"since": date(YEAR, 1, 1), "until": date(YEAR, 2, 28), "on": date(YEAR - 1, 12, 1)}
     keys = [repeat(**months).id, repeat(**months, title="支委会", kinds=("committee_meeting",)).id]
 
@@ -55,7 +55,7 @@ def test_undated_row_fills_the_content_of_that_months_event_until_rolled_back(re
     assert (contents(), new_events(batch)) == ([""] * 4, [])
 
 
-def test_row_updates_the_event_on_its_day_and_otherwise_creates_a_new_event(repeat):
+def test_row_updates_an_existing_event_on_the_same_day_or_creates_a_new_one(repeat):
     (event,) = events_of(repeat(since=date(YEAR, 1, 1), until=date(YEAR, 1, 31), on=date(YEAR - 1, 12, 1)))
     batch = plan_of_clerk(f"标题,日期,内容\n主题党日,{event.day},学党章\n主题党日,{YEAR}-1-20,植树")
     assert actions(batch) == [Action.UPDATE, Action.NEW]
@@ -76,7 +76,7 @@ def test_undated_event_asks_for_no_reply():
     assert (event.unit, event.wants_reply, own_reply(event, member("李丽华"), now())) == (unit("东一"), True, None)
 
 
-def test_a_clerk_writes_and_sees_only_the_plans_of_her_branch():
+def test_clerk_can_import_and_see_plans_only_for_their_own_branch():
     taken_in("标题,日期\n党课,2027-6-8".encode(), "计划.csv", "events")
     own = plan_of_clerk(f"标题,日期,承办单位\n党课,2027-6-8,西一\n主题党日,2027年6月,党建办\n党课,{YEAR}-6-9,东一")
     assert actions(own) == [Action.CONFLICT, Action.CONFLICT, Action.NEW]
@@ -85,7 +85,7 @@ def test_a_clerk_writes_and_sees_only_the_plans_of_her_branch():
     assert counts == {"feng": 1, "jie": 0, "lin": 2}
 
 
-def test_agenda_in_the_title_column_becomes_content_and_matches_on_reimport():
+def test_agenda_in_the_title_column_is_imported_as_event_content():
     plan = f"标题,日期,主题\n1.第一议题 2.研究党费,{YEAR}-3-10,支委会\n2.研究换届,{YEAR}-4-10,支委会"
     event, other = sorted(new_events(confirmed(plan_of_clerk(plan))), key=lambda event: event.day)
     assert (event.title, event.content, other.title) == ("支委会", "1.第一议题 2.研究党费", "2.研究换届")

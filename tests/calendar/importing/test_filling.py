@@ -45,7 +45,7 @@ def answered(batch, *answers):
     return read_now(batch)
 
 
-def test_imported_town_themes_become_guides_and_replace_one_only_on_request(repeat):
+def test_town_themes_are_imported_as_guides_and_replace_existing_ones_only_on_request(repeat):
     db.session.execute(delete(MonthlyGuide))
     series = repeat(since=date(2027, 1, 1), until=date(2027, 3, 31))
     save_guide(2027, 1, {"topic": "旧主题", "readings": "党章"}, drawn_from=None, by=account("zhou"))
@@ -63,7 +63,7 @@ def test_imported_town_themes_become_guides_and_replace_one_only_on_request(repe
     assert (january.topic, january.acts, january.published_at, guide_of(2027, 2)) == ("旧主题", "", None, None)
 
 
-def test_dated_rows_and_months_without_a_party_day_are_imported_as_events():
+def test_town_plan_row_becomes_an_event_if_it_is_dated_or_its_month_has_no_party_day():
     batch = plan("2022年主题党日计划\n月份,活动主题\n3月,学雷锋")
     assert "时间" in staged_rows(batch)[0].changed
     batch = confirmed(
@@ -104,7 +104,7 @@ def test_recurring_row_is_offered_as_a_series_until_that_series_is_created(visit
     lin.open(offers[0], status=303)
 
 
-def test_repeat_wording_prefills_the_series_form_as_far_as_understood():
+def test_recognised_parts_of_a_recurrence_text_prefill_the_series_form():
     for wording, values in cases("""
         每月12日下午 | monthly_day 12
         每月的第二个星期五 | monthly_weekday 2 4
@@ -142,7 +142,7 @@ def test_preview_flags_a_holiday_and_asks_about_an_unreadable_date():
     assert one(Event, title="走访").day == date(year, 12, 20)
 
 
-def test_row_without_a_contact_defaults_to_the_importing_user():
+def test_missing_contact_defaults_to_the_importing_user():
     text = f"{YEAR}年计划\n标题,日期,负责人\n义诊,3月8日,\n植树,3月12日,冯月好"
     confirmed(plan(text))
     event = one(Event, title="义诊")

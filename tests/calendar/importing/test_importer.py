@@ -102,7 +102,7 @@ def test_rows_become_drafts_with_extra_columns_appended_to_the_content():
     assert db.session.scalars(select(Event.id)).all() == old_ids
 
 
-def test_row_without_a_unit_takes_it_from_the_title_or_sheet_name():
+def test_missing_unit_is_taken_from_the_plan_title_or_sheet_name():
     for title, sheet, short in (("东二党支部计划", "西一", "东二"), ("活动计划", "西一", "西一")):
         (row,) = staged_rows(take_in(book([[title], ["标题", "日期"], ["义诊", "2027-3-5"]], sheet=sheet)))
         assert row.changed["承办"][1] == short
@@ -174,7 +174,7 @@ def test_revised_plan_updates_only_the_given_fields_and_can_be_rolled_back():
     rolled_back(first)
 
 
-def test_event_changed_since_import_conflicts_and_blocks_the_rollback():
+def test_changing_an_imported_event_blocks_its_reimport_and_the_rollback():
     importer, lin = importers()["events"], account("lin")
     batch = confirmed(plan(f"{TALK}\n义诊,2027-3-9,9:00"))
     talk, doctors = event_called("专题学习会"), event_called("义诊")
@@ -251,7 +251,7 @@ def test_revised_plan_moves_the_nearest_event_and_reports_missing_ones():
     assert Action.ABSENT not in actions(plan(YEAR.replace("太远", "别的"))), "nobody misses what is cancelled"
 
 
-def test_row_of_another_plan_updates_a_same_titled_event_only_if_dates_are_close():
+def test_row_of_another_plan_matches_an_event_by_title_only_if_their_dates_are_close():
     confirmed(plan(YEAR))
     published("西樵镇", date(2027, 6, 1), title="手排的")
     published("西樵镇", date(2027, 6, 2), title="同时的")
@@ -270,7 +270,7 @@ def test_row_of_another_plan_updates_a_same_titled_event_only_if_dates_are_close
     assert actions(plan(f"标题,日期\n夜校,2027-3-3{sessions}"))[0] is Action.NEW, "they all mean one event"
 
 
-def test_row_matches_the_event_of_its_kind_among_simultaneous_ones():
+def test_simultaneous_events_are_matched_to_rows_by_kind():
     table = "标题,日期,类别\n甲,2027-1-4,\n学习,2027-3-{0},{1}\n学习,2027-3-{0},{2}"
     confirmed(plan(table.format(5, "党课", "支委会")))
     assert [list(row.changed) for row in staged_rows(plan(table.format(6, "支委会", "党课")))] == [
@@ -286,7 +286,7 @@ def test_row_matches_the_event_nearest_in_time_even_if_its_kind_differs():
     assert (loaded(row.target_id).day, row.changed["类别"]) == (date(2027, 3, 5), ["党课", "支委会"])
 
 
-def test_revised_row_changes_the_kind_if_named_by_alias_but_not_if_guessed():
+def test_reimport_changes_the_event_kind_only_if_the_row_names_a_known_kind():
     table = "标题,日期,主题\n学习,2027-3-5,{}"
     confirmed(plan(table.format("党课")))
     assert actions(plan(table.format(""))) == actions(plan(table.format("别的"))) == [Action.SAME]
@@ -294,13 +294,13 @@ def test_revised_row_changes_the_kind_if_named_by_alias_but_not_if_guessed():
     assert (row.action, row.changed) == (Action.UPDATE, {"类别": ["党课", "支部党员大会"]})
 
 
-def test_list_heading_gives_the_default_kind_if_it_names_exactly_one():
+def test_plan_heading_that_names_exactly_one_kind_sets_the_default_kind():
     for heading, kind in (("支部委员会2027年党课", "党课"), ("2027年党课和主题党日", "群众性活动")):
         batch = plan(f"{heading}计划\n标题,日期,类别\n学习,3月5日,\n学习,3月5日,支委会\n主题党日,3月6日,")
         assert [row.changed["类别"][1] for row in staged_rows(batch)] == [kind, "支委会", "主题党日"]
 
 
-def test_theme_defaults_to_one_that_is_valid_in_the_events_year():
+def test_default_theme_is_valid_in_the_year_of_the_event():
     last = themes()[-1]
     for theme in themes():
         theme.until_year = 2027
@@ -318,7 +318,7 @@ DOWNLOAD = """标题,日期,结束时间,结束日期,地点,主题,承办单位
 明年,2030-1-1,,,,,,,"""
 
 
-def test_plan_export_contains_imported_events_and_the_towns_one_off_events(repeat, person):
+def test_plan_export_contains_imported_events_and_one_off_town_events(repeat, person):
     confirmed(plan(DOWNLOAD))
     publish_event(cancelled := event_called("读书"))
     cancel_event(cancelled, "停办")
@@ -422,7 +422,7 @@ def test_import_asks_once_for_a_missing_year():
     assert [row.changed["时间"][1] for row in staged_rows(read_now(batch))] == DAYS
 
 
-def test_two_sessions_of_a_day_are_two_events_in_any_order():
+def test_two_sessions_on_one_day_stay_separate_events_in_any_row_order():
     early, late = "\n走进企业,2027-3-8 9:30", "\n走进企业,2027-3-8 14:30"
     confirmed(plan(f"标题,日期{late}"))
     assert actions(confirmed(plan(f"标题,日期{late}{early}{early}"))) == [Action.SAME, Action.NEW, Action.CONFLICT]
@@ -488,7 +488,7 @@ def test_plan_row_is_refused_if_its_unit_has_been_dissolved():
         PlanRegister().to_plan({"unit_id": place.id})
 
 
-def test_a_place_is_known_whatever_the_width_and_case_of_its_letters():
+def test_place_name_matching_ignores_letter_case_and_character_width():
     place = one(Place, name="听音湖广场")
     place.name = "听音湖Ａ区"
     confirmed(plan("标题,日期,地点\n义诊,2027-3-9,听音湖A区"))

@@ -156,7 +156,7 @@ def test_excel_date_formatted_as_a_month_is_read_as_the_whole_month(rows_in):
 
 
 @given(st.text(alphabet="0123456789:时点半上下午晚-至 周六2026年月日", max_size=20))
-def test_no_text_makes_a_reader_crash(cell):
+def test_date_and_time_parsers_do_not_crash_on_any_text(cell):
     for reader in (hours, day_and_hours, days_and_hours):
         with suppress(ValueError):
             assert isinstance(reader(cell), str | None)
@@ -199,7 +199,7 @@ def test_cell_is_split_only_if_it_lists_meeting_names():
         assert split_meetings(cell) == (titles or [cell])
 
 
-def test_from_october_a_plan_defaults_to_next_year():
+def test_plan_year_defaults_to_next_year_from_october_on():
     assert [EventsImporter().likely_year(date(2026, month, 30)) for month in (9, 10)] == [2026, 2027]
 
 

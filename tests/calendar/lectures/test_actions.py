@@ -156,7 +156,7 @@ def test_editing_a_lecture_keeps_its_online_place_and_invalidates_open_forms(vis
     assert (behind(event).place_label, time_text(behind(event))) == ("祠堂，线上", "09:00–11:00")
 
 
-def test_lecture_request_must_stay_in_the_villages_date_window(visitor, repeat):
+def test_lecture_request_must_stay_in_the_date_window_set_by_the_village(visitor, repeat):
     draft = events_of(repeat("樵东村", units=["东一"], since=DAY, window_days=2, is_published=False))[0]
     answers = {"topic": CHENG, "day": draft.window_until + ONE_DAY, "is_off": "y"}
     assert "之间的日子" in visitor("feng").fill_in(f"/calendar/lectures/{draft.id}/edit", **answers, status=422)
@@ -181,7 +181,7 @@ def test_planner_sees_a_declined_request_and_can_ask_another_lecturer(visitor):
     assert (made.unit.short_name, made.content, made.teaching) == ("西一", "有投影", "对照党章议一议")
 
 
-def test_lecturers_later_excuse_is_shown_only_to_planners_and_can_be_reversed(visitor):
+def test_reason_why_a_lecturer_cannot_come_is_shown_only_to_planners(visitor):
     jie, hebo = visitor("jie"), visitor("hebo")
     event = f"/calendar/events/{published('樵西村', DAY, title='村里的变化', lecturer=speaker(), reply_until=now()).id}"
     hebo.fill_in(event, f"{event}/reply", answer="excused", reason="那天住院")
@@ -216,7 +216,7 @@ def test_office_must_name_the_guest_when_requesting_a_lecture(visitor):
     assert not {"unit_id", "guest"} & set(zhou.open(edit).form(edit)["fields"]), "who listens is settled"
 
 
-def test_lecture_for_an_outside_unit_has_papers_but_is_on_no_members_calendar(visitor):
+def test_lecture_for_an_outside_unit_has_papers_but_is_not_on_member_calendars(visitor):
     zhou = visitor("zhou")
     event = ask(zhou, CHENG, place_words="礼堂", guest="西樵中学")
     zhou.fill_in(event, lecture_path(event, "acceptance"))
@@ -235,7 +235,7 @@ def test_lecture_for_a_chosen_unit_names_the_guest_as_requester(visitor):
     assert "西樵中学请您讲课" in visitor("hebo").open("/calendar/bell")
 
 
-def test_a_lecture_for_a_guest_offers_no_record(visitor):
+def test_lecture_for_an_outside_unit_has_no_button_to_start_a_record(visitor):
     for guest, begins in (("", True), ("西樵中学", False)):
         key = published("西樵镇", today(), starts="0:00", ends="0:30", guest=guest).id
         assert ("开始记录" in visitor("zhou").open(f"/calendar/events/{key}")) is begins, guest
@@ -285,7 +285,7 @@ def test_desks_show_pending_or_declined_lectures_until_their_last_day(person, to
     assert (told(), told(-1), event.version) == (["jie 讲师不能来：村史"], [], 2)
 
 
-def test_several_lectures_share_one_desk_line_linking_to_the_earliest(todo):
+def test_several_pending_lectures_share_one_todo_item_that_links_to_the_earliest(todo):
     for days, title in ((9, "村史"), (8, "党章"), (7, "村史")):
         event = lecture_asked(soon(days), "程晓岚", title=title)
     earliest = ("村史、党章", f"/calendar/events/{event.id}", soon(7))

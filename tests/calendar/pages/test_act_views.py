@@ -118,7 +118,7 @@ def test_place_can_be_closed_only_after_its_events_have_moved(visitor):
     lin.fill_in(path, reason="危房")
 
 
-def test_planners_see_their_units_bulk_acts_and_a_link_to_their_latest(visitor):
+def test_planners_see_only_the_bulk_actions_of_their_own_units(visitor):
     people = {login: visitor(login) for login in ("lin", "wen", "feng", "jie")}
     for login, branch in (("feng", "东一"), ("feng", "东一"), ("lin", "东二"), ("jie", "西一")):
         people[login].fill_in(f"/calendar/acts/new/cancel?chosen={published(branch, SOON).id}")
@@ -132,7 +132,7 @@ def test_planners_see_their_units_bulk_acts_and_a_link_to_their_latest(visitor):
     people["jie"].open("/calendar/acts/1", status=403)
 
 
-def test_act_page_lists_skipped_incomplete_and_unrestored_events(visitor):
+def test_bulk_action_page_lists_skipped_incomplete_and_unrestored_events(visitor):
     hall, lin = hall_of(unit("东一")), visitor("lin")
     events = roofless, edited, _, open_day = [
         published(short_name, SOON) for short_name in ("东一", "东二", "东二", "西一")

@@ -71,7 +71,7 @@ def test_manage_list_filters_own_events_by_day_theme_place_and_words(visitor, mo
     assert listed(visitor("lin").open("/calendar/manage?words=机关一支部")) == "别处 机关一支部"
 
 
-def test_manage_list_groups_a_series_into_a_row_that_selects_one_days_events(visitor, repeat):
+def test_manage_list_groups_the_events_of_a_series_into_one_selectable_row(visitor, repeat):
     span = {"units": ["东一", "东二", "西一"], "since": date(2030, 3, 1), "until": date(2030, 4, 30)}
     series, other = (repeat("西樵镇", title=title, **span) for title in ("党日", "学习"))
     first, _, second, _, cancelled, _ = events_of(series)
@@ -138,7 +138,7 @@ def test_legacy_bulk_forms_redirect_with_their_typed_values(visitor):
     assert feng.post("/calendar/manage/taking-back").location == "/calendar/acts"
 
 
-def test_events_of_others_cannot_be_ticked(visitor):
+def test_events_of_other_units_cannot_be_selected_for_a_bulk_action(visitor):
     feng, foreign = visitor("feng"), published("西一", SOON).id
     assert "没有勾选活动" in feng.post("/calendar/manage/cancellation", chosen=[foreign, "x", "-1", "9" * 30, "²"])
     assert "没有能取消的活动" in feng.open(f"/calendar/acts/new/cancel?chosen={foreign},x")
@@ -180,7 +180,7 @@ def test_bulk_move_form_shows_four_weeks_and_proposes_the_next_working_day(visit
         assert f"{first} {last} {proposed}" == shown
 
 
-def test_bulk_move_takes_a_picked_or_typed_day_and_confirms_holidays(visitor):
+def test_bulk_move_to_a_holiday_needs_confirmation(visitor):
     events, feng, holiday = two(), visitor("feng"), coming_day_off()
     act_url = ticked(feng, "put_off", events)
     done = feng.fill_in(act_url, **{"day-picked": SOON + 2 * ONE_DAY})
@@ -195,7 +195,7 @@ def test_bulk_move_takes_a_picked_or_typed_day_and_confirms_holidays(visitor):
     assert {(loaded(key).day, loaded(key).day_off) for key in events} == {(holiday,) * 2}, "it is meant"
 
 
-def test_stale_bulk_move_needs_confirmation_after_somebody_elses_move(visitor):
+def test_bulk_move_needs_confirmation_if_another_user_moved_the_events_meanwhile(visitor):
     events, feng, wen = two(), visitor("feng"), visitor("wen")
     act_url = ticked(feng, "put_off", events)
     page, new = feng.open(act_url), SOON + 3 * ONE_DAY
@@ -252,7 +252,7 @@ def test_imported_drafts_are_published_in_batches_with_a_progress_bar(visitor, m
     assert "没有能发布的活动" in feng.post("/calendar/manage", act="publish", chosen=draft.id)
 
 
-def test_copy_form_copies_the_previous_months_one_off_events_only_once(visitor):
+def test_copy_form_copies_one_off_events_from_the_previous_month_only_once(visitor):
     published("东一", date(2029, 12, 14), title="照旧的")
     feng, path = visitor("feng"), f"/calendar/manage/copy?unit={unit('东一').id}"
     page, next_month = feng.open("/calendar/manage/copy"), later(today(), months=1)
@@ -280,7 +280,7 @@ def test_undo_of_a_bulk_publication_is_offered_for_half_an_hour(visitor):
         assert [f"/calendar/acts/{act.id}/taking-back" in page for page in pages] == [is_offered] * 2
 
 
-def test_the_undo_of_an_act_is_not_offered_once_all_its_events_have_begun(visitor, monkeypatch):
+def test_bulk_action_offers_no_undo_once_all_its_events_have_begun(visitor, monkeypatch):
     path = f"/calendar/acts/{act_begun().id}"
     for day, is_offered in ((soon(6), True), (soon(8), False)):
         monkeypatch.setattr(act_views, "now", partial(at, day))

@@ -66,7 +66,7 @@ def test_event_is_visible_to_planners_as_a_draft_and_to_all_once_published(visit
     feng.open(draft, status=404)
 
 
-def test_new_event_form_defaults_to_the_unit_its_planner_and_next_week(visitor, ids):
+def test_new_event_form_prefills_the_audience_contact_and_a_working_day_next_week(visitor, ids):
     days = (today() + count * ONE_DAY for count in range(7, 30))
     working_day = next(day for day in days if is_working_day(day, known_days()))
     for unit_key, wants_reply, audience, neighbours in (("east", "y", "4 15 16", "5"), ("village", "y", "3 4 5", "6")):
@@ -141,14 +141,14 @@ def test_branches_of_two_villages_hold_an_event_together(visitor, ids):
     assert audience_text(event_at(saved)) == "东一、西一党员"
 
 
-def test_event_planned_from_a_route_page_gets_the_routes_title_and_content(visitor, ids):
+def test_event_planned_from_a_route_gets_its_title_and_content_from_the_route(visitor, ids):
     feng, new = visitor("feng"), "/calendar/events/new?route=1"
     assert new in feng.open("/routes/1")
     event = event_at(feng.fill_in(new, NEW.format(ids["east"]), kinds=ids["kinds"], day=SOON, starts="9:00"))
     assert (event.title, event.route_id, "重温入党誓词" in event.teaching) == ("初心如磐·红色岁月线", 1, True)
 
 
-def test_title_and_theme_default_from_the_kind_and_duration_to_two_hours(visitor, ids):
+def test_event_form_fills_in_a_missing_title_theme_and_end_time(visitor, ids):
     event = event_at(visitor("feng").fill_in(NEW.format(ids["east"]), **event_said(ids, title="", theme_id=0, ends="")))
     assert (event.title, event.theme.name, time_text(event)) == ("主题党日", "主题党日", "14:30–16:30")
     talk = visitor("feng").fill_in(NEW.format(ids["east"]), **event_said(ids, kinds=9, theme_id=0))
@@ -220,7 +220,7 @@ def test_event_on_a_holiday_needs_one_confirmation_and_a_free_day_is_offered(vis
         assert event_at(saved).day_off == holiday
 
 
-def test_month_picker_pages_without_javascript_and_keeps_the_form_unsaved(visitor, ids, stored):
+def test_month_picker_changes_month_without_javascript_and_keeps_typed_values(visitor, ids, stored):
     feng = visitor("feng")
     for path in (NEW.format(ids["east"]), f"/calendar/events/{stored}/edit", f"/calendar/events/{stored}/move"):
         page = feng.fill_in(path, status=200, **event_said(ids, starts="8:00", reason="场地"), **{"turn-to": "2030-03"})
@@ -228,7 +228,7 @@ def test_month_picker_pages_without_javascript_and_keeps_the_form_unsaved(visito
         assert ('value="2030-03-16"' in page, page.form(path)["fields"]["starts"]) == (True, "8:00")
 
 
-def test_event_page_offers_recording_an_hour_before_and_sharing_until_the_end(visitor, monkeypatch):
+def test_event_page_offers_the_record_and_share_buttons_at_the_right_times(visitor, monkeypatch):
     feng = visitor("feng")
     for clock, shown in (
         ("13:29", "复制到微信群"),
@@ -242,7 +242,7 @@ def test_event_page_offers_recording_an_hour_before_and_sharing_until_the_end(vi
         assert re.findall("复制到微信群|开始记录|已结束", feng.open(path).html) == shown.split()
 
 
-def test_event_page_shows_planners_the_monthly_guide_and_the_lecturers_leave(visitor):
+def test_event_page_shows_the_monthly_guide_and_lecturer_absence_to_planners(visitor):
     event = published("东一", date(2030, 3, 15), lecturer=lecturer_named("何炳坤"), wants_reply=True)
     excuse(event, "何炳坤")
     event.published_at -= ONE_DAY
@@ -251,7 +251,7 @@ def test_event_page_shows_planners_the_monthly_guide_and_the_lecturers_leave(vis
     assert ("何炳坤不能来：外出务工" in page, "取用3月指引" in page, "撤回发布" in page) == (True, True, False)
 
 
-def test_an_event_is_neither_moved_nor_restored_to_a_day_on_which_its_place_is_closed(visitor):
+def test_event_cannot_be_moved_or_restored_to_a_day_when_its_place_is_closed(visitor):
     feng, hall = visitor("feng"), hall_of(unit("樵东村"))
     path, draft = f"/calendar/events/{published('东一', SOON, place=hall).id}", plan_event(drawn_up(place=hall))
     close(hall, today())
@@ -275,7 +275,7 @@ def test_moving_a_published_event_needs_a_reason_and_shows_old_and_new_time(visi
     assert f"→ {event_time_text(event_at(done))}。原因：台风" in event_page
 
 
-def test_a_move_keeps_the_length_unless_it_names_the_end(visitor):
+def test_moved_event_keeps_its_duration_unless_an_end_time_is_given(visitor):
     feng = visitor("feng")
     for old, typed, new in (
         ("9:00 10:30", {"starts": "14:30"}, "14:30 16:00"),
@@ -296,7 +296,7 @@ def test_a_move_keeps_the_length_unless_it_names_the_end(visitor):
     assert ("结束时间应在开始时间之后" in refusal, "最后一天" in refusal) == (True, False)
 
 
-def test_dating_an_undated_event_needs_no_reason_and_drops_its_period(visitor):
+def test_undated_event_can_be_given_a_date_without_a_reason(visitor):
     feng, day = visitor("feng"), SOON + ONE_DAY
     for page, said, text in (
         ("move", {"starts": "15:00"}, "15:00–17:00"),
@@ -330,7 +330,7 @@ def test_stale_edit_form_shows_both_versions_of_each_changed_field(visitor, stor
     assert (loaded(stored).title, loaded(stored).reason) == ("温家兴改的", "两人商量过")
 
 
-def test_resolving_a_conflict_keeps_the_new_day_unless_the_user_changed_it(visitor, stored):
+def test_resolving_an_edit_conflict_keeps_the_saved_day_unless_the_user_typed_another(visitor, stored):
     feng, wen, path = visitor("feng"), visitor("wen"), f"/calendar/events/{stored}/edit"
     late, moved = wen.open(path), SOON + ONE_DAY
     feng.fill_in(path, day=moved, reason="下雨")
@@ -352,7 +352,7 @@ def test_unpublishing_returns_an_event_to_draft_even_after_a_move(visitor, store
     assert event.sequence == sequence > 0, "calendar programs take no older one"
 
 
-def test_stale_move_or_cancel_form_first_warns_of_the_other_users_move(visitor):
+def test_stale_move_or_cancel_form_warns_that_the_event_was_moved_meanwhile(visitor):
     feng, wen = visitor("feng"), visitor("wen")
     for action, starts, ends in (("move", "14:00", "16:00"), ("cancellation", "14:30", "17:00")):
         event = f"/calendar/events/{published('东一', SOON).id}"
@@ -363,7 +363,7 @@ def test_stale_move_or_cancel_form_first_warns_of_the_other_users_move(visitor):
         wen.submit(warning, f"{event}/{action}", status=303)
 
 
-def test_stale_move_or_restore_form_warns_of_the_other_users_change(visitor, stored):
+def test_stale_move_or_restore_form_warns_that_the_event_was_changed_meanwhile(visitor, stored):
     feng, wen = visitor("feng"), visitor("wen")
     event = f"/calendar/events/{stored}"
     old = wen.open(f"{event}/move")
@@ -376,7 +376,7 @@ def test_stale_move_or_restore_form_warns_of_the_other_users_change(visitor, sto
     assert "活动刚刚改到了" in feng.submit(restoration, f"{event}/restoration", reason="来电了")
 
 
-def test_a_draft_does_not_exist_for_planners_of_another_village(visitor):
+def test_actions_on_a_draft_return_404_for_planners_of_another_village(visitor):
     jie, draft = visitor("jie"), plan_event(drawn_up()).id
     for action in ("edit", "publication", "taking-back", "move", "cancellation", "restoration", "removal", "files"):
         jie.post(f"/calendar/events/{draft}/{action}", status=404)

@@ -10,7 +10,7 @@ from tests.days import soon
 from xiqiao.resources.models import Lecturer, Place
 
 
-def test_double_booking_warning_names_the_other_event_only_if_readable(visitor):
+def test_double_booking_warning_names_the_other_event_only_if_the_user_may_see_it(visitor):
     hall, lecturer = one(Place, name="机关党员活动室"), lecturer_named("温家兴")
     event = published("东一", SOON, place=hall, lecturer=lecturer)
     unpublished = plan_event(drawn_up("东二", SOON, place=hall, starts="15:59", ends="17:00", title="未定"))

@@ -31,7 +31,7 @@ def party_day(repeat):
     return next(event for event in events_of(series) if event.unit.short_name == "东一")
 
 
-def test_calendar_line_of_a_single_branch_shows_the_branchs_own_station(party_day, visitor):
+def test_calendar_entry_of_a_single_branch_shows_the_station_of_that_branch(party_day, visitor):
     day, series_id = party_day.day, party_day.series_id
     month = f"{day.year}/{day.month}"
     for login, path in (
@@ -44,11 +44,11 @@ def test_calendar_line_of_a_single_branch_shows_the_branchs_own_station(party_da
         assert (OWN in words, EACH in words) == (True, False), path
 
 
-def test_grouped_line_shows_the_series_place_and_the_readers_own_station(party_day, visitor):
+def test_grouped_calendar_entry_shows_the_series_place_and_the_station_of_the_user(party_day, visitor):
     assert f"{EACH} 我的 东一，{OWN}" in visitor("hebo").open("/calendar?scope=town").words
 
 
-def test_the_feed_and_the_file_of_the_event_name_the_station(party_day, visitor):
+def test_feed_and_ics_file_name_the_station_as_the_location(party_day, visitor):
     feed = read(f"/feeds/{subscribed(FeedKind.PERSONAL).code}.ics")
     file = visitor("hebo").open(f"/calendar/events/{party_day.id}/event.ics").response
     for text in (feed.text, file.text):
@@ -80,7 +80,7 @@ def test_bulk_change_message_names_a_station_only_if_all_events_are_held_there(p
     assert selection_of(events).facts["where"] == EACH
 
 
-def test_usual_place_fills_later_events_without_a_place_and_can_be_corrected(repeat, visitor):
+def test_setting_a_usual_place_applies_it_to_later_events_that_have_no_place(repeat, visitor):
     db.session.execute(update(Place).values(closed_on=soon(-1), closing_reason="停用", opened_on=None))
     series = repeat("西樵镇", units=["东一", "东二"], since=soon(2), on=today(), until=soon(170), place_words=EACH)
     _, event, _, elsewhere, *_ = events_of(series, "东一")

@@ -55,7 +55,7 @@ def test_replies_can_be_switched_on_for_all_upcoming_events_of_a_series(visitor,
     assert "没有请大家回复" not in office.open(path)
 
 
-def test_only_the_step_that_is_due_has_a_red_button(visitor):
+def test_event_page_shows_a_red_button_only_for_the_next_step(visitor):
     key, feng = published(wants_reply=True).id, visitor("feng")
     path = f"/calendar/events/{key}"
     assert red_buttons(feng.open(path)) == ["复制通知"]
@@ -65,7 +65,7 @@ def test_only_the_step_that_is_due_has_a_red_button(visitor):
     assert red_buttons(feng.open(f"/calendar/events/{published(day=ago(1)).id}")) == ["开始记录"]
 
 
-def test_reply_list_shows_a_members_reply_and_arrival_in_one_row(visitor):
+def test_reply_list_shows_the_reply_and_arrival_of_a_member_in_one_row(visitor):
     event = published(day=today(), wants_reply=True)
     excuse(event, "李丽华", "住院", is_on_behalf=True, is_copied=True)
     key, feng = event.id, visitor("feng")
@@ -111,7 +111,7 @@ def test_default_theme_of_a_kind_ignores_drafts_and_other_branches(visitor):
     assert loaded(one(Event, title="晨学").id).theme.name == "主题党日"
 
 
-def test_a_villages_event_asks_for_replies_unless_that_is_unticked(visitor):
+def test_new_village_event_asks_for_replies_by_default(visitor):
     for name, is_asked in (("樵东村", True), ("西樵镇", False)):
         path = f"/calendar/events/new?unit={unit(name).id}"
         assert ("wants_reply" in visitor("zhou").open(path).form(path)["fields"]) is is_asked
@@ -125,7 +125,7 @@ def test_a_party_day_keeps_its_theme_when_it_moves_into_another_month(repeat):
     assert (theme[0], notice_facts(event)[0]) == (f"{first.month}月主题", theme)
 
 
-def test_changing_the_kind_changes_the_title_only_if_it_was_the_kinds_name(visitor):
+def test_changing_the_event_kind_updates_a_default_title_but_not_a_custom_one(visitor):
     old_kind, new_kind = kind_of("talk"), kind_of("members_meeting")
     for title, new_title in ((old_kind.name, new_kind.name), ("年终会", "年终会")):
         key = published(day=week_without_holiday(7), title=title, kinds=("talk",)).id

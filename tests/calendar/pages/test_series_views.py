@@ -106,7 +106,7 @@ def test_invalid_series_form_shows_validation_errors(visitor, ids):
         assert [sentence for sentence in sentences.split("|") if sentence not in answer] == [], more
 
 
-def test_series_form_offers_all_branches_and_lists_them_singly_if_few(visitor, ids, monkeypatch):
+def test_series_form_lists_individual_branches_only_if_there_are_few(visitor, ids, monkeypatch):
     for unit_key, most, units, audience in (
         ("village", 2, "0 3 4 5", "3 4 5"),
         ("village", 1, "0 3", "3 4 5"),
@@ -130,7 +130,7 @@ def test_undoing_the_end_of_a_series_restores_its_deleted_events(visitor, repeat
     )
 
 
-def test_changing_following_events_shows_a_preview_and_creates_a_new_series(visitor, repeat):
+def test_series_change_is_previewed_and_then_saved_as_a_new_series(visitor, repeat):
     series, tomorrow = repeat("东一", on=today(), since=today()), today() + ONE_DAY
     feng, path = visitor("feng"), f"/calendar/series/{series.id}/change"
     assert "请写明原因" in feng.fill_in(path, status=422)

@@ -15,7 +15,7 @@ from xiqiao.core.clock import today
 VIEWS = ("", "/month", "/week", "/year")
 
 
-def test_default_view_is_the_town_for_the_office_and_own_events_for_others(visitor):
+def test_calendar_defaults_to_town_events_for_the_office_and_own_events_for_others(visitor):
     published("东二", today(), title="别的支部的会")
     assert visitor("lin").open("/calendar", status=303).location == "/calendar/month"
     assert "别的支部的会" in visitor("lin").open("/calendar/month")
@@ -70,7 +70,7 @@ def days_in(html):
     return " ".join(re.findall(r"第([\d.]+)项", html))
 
 
-def test_month_view_lists_the_chosen_days_events_or_else_the_upcoming_ones(visitor, spring, monkeypatch):
+def test_month_view_lists_the_events_of_the_chosen_day_or_else_upcoming_events(visitor, spring, monkeypatch):
     hebo = visitor("hebo")
     for on, query, days in (
         ((2, 20), "", "2.28 3.1 3.31"),
@@ -98,7 +98,7 @@ def test_list_shows_up_to_sixty_days_and_paging_continues_where_it_ended(visitor
         assert re.findall(r"day=([\d-]+)[^>]*>(?:更早|以后)", page.html) == ["2029-12-01", f"2030-{next_day}"]
 
 
-def test_invitation_appears_only_in_the_own_plan_and_not_in_group_chat_text(visitor):
+def test_invitation_only_event_is_in_the_personal_plan_but_not_in_the_group_chat_text(visitor):
     published("东一", date(2030, 12, 31), title="第1项", **invited("何炳坤"))
     published("东一", date(2030, 12, 31), title="第2项")
     hebo = visitor("hebo")
@@ -112,7 +112,7 @@ def test_invitation_appears_only_in_the_own_plan_and_not_in_group_chat_text(visi
     )
 
 
-def test_bulk_act_started_from_a_line_covers_only_that_lines_events(visitor, repeat):
+def test_bulk_action_started_from_a_calendar_entry_covers_only_the_events_of_that_entry(visitor, repeat):
     """Under one theme, two branches plan alike, a third something else, three invite people, and one has a series."""
     day = date(2030, 3, 5)
     repeat("西樵镇", units=["东一"], since=day, until=day, starts="15:30")
@@ -190,7 +190,7 @@ def test_busy_month_view_needs_at_most_ten_select_statements(visitor, statements
         assert sum(statement.startswith("SELECT") for statement in seen) <= 10, seen
 
 
-def test_a_party_day_is_marked_in_the_month_whatever_its_theme(visitor):
+def test_month_view_marks_a_party_day_regardless_of_its_theme(visitor):
     published("东一", date(2030, 12, 5), theme="三会一课")
     published("东一", date(2030, 12, 6), theme="三会一课", kinds=("members_meeting",))
     html = visitor("hebo").open("/calendar/month/2030/12?scope=town").html

@@ -44,7 +44,7 @@ def test_non_image_upload_is_refused_and_a_duplicate_is_stored_once(visitor, mon
         assert (answer.status, why in answer) == (409, True)
 
 
-def test_secrecy_marking_in_a_photographs_file_name_gives_a_warning(visitor):
+def test_secrecy_marking_in_the_file_name_of_a_photograph_gives_a_warning(visitor):
     feng, path = visitor("feng"), f"{EVENT}/photographs"
     assert "出现密级字样" in feng.fill_in(
         EVENT, path, htmx=True, status=201, photograph=(io.BytesIO(LARGE), "机密.jpg")

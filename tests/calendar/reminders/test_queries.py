@@ -60,7 +60,7 @@ def test_place_change_and_restoration_give_change_notices(bell):
     assert kinds(bell()) == [NoticeKind.CHANGED]
 
 
-def test_own_actions_give_no_notice(bell, person):
+def test_users_are_not_notified_of_their_own_actions(bell, person):
     event = plan_event(drawn_up())
     publish_event(event, by=person("feng"))
     assert bell("feng") == []
@@ -98,7 +98,7 @@ def test_change_to_a_past_event_notifies_only_if_it_was_moved_into_the_past(bell
     assert [notice.event.title for notice in bell()] == ["提前开了的"]
 
 
-def test_open_series_is_announced_to_all_but_its_changes_only_to_sign_ups(repeat, bell):
+def test_cancellation_in_an_open_series_notifies_only_members_who_signed_up(repeat, bell):
     series = repeat(audience_kind=Audience.OPEN, since=soon(), until=soon(100), on=soon(-1))
     assert kinds(bell("hebo")) == kinds(bell("mai")) == [NoticeKind.PUBLISHED]
     event = events_of(series)[1]
@@ -122,7 +122,7 @@ def test_reminder_is_shown_throughout_the_day_before_unless_the_date_is_provisio
     assert bell(moment=begins) == []
 
 
-def test_excused_member_gets_no_tomorrow_reminder(bell):
+def test_excused_member_gets_no_reminder_on_the_day_before(bell):
     event = published(day=soon(1), wants_reply=True)
     excuse(event, "何炳坤")
     answer(event, "冯月好")
@@ -151,7 +151,7 @@ def test_missing_reply_gives_a_reminder_in_the_week_before_the_deadline(bell):
 # -- what befell one person alone
 
 
-def test_promotion_from_the_waiting_list_is_notified_for_a_month(bell):
+def test_notice_of_promotion_from_the_waiting_list_is_shown_for_a_month(bell):
     event = activity("何炳坤", "麦小苗", day=soon(40))
     leave(event, "何炳坤", at=(freed := at(soon(5))))
     assert [(notice.heading, notice.at) for notice in bell("mai", at(soon(34)))] == [("已递补", freed)]
@@ -184,7 +184,7 @@ def test_lecturer_is_reminded_of_the_lecture_but_not_asked_to_reply(bell):
     assert kinds(bell("hebo")) == [NoticeKind.TOMORROW]
 
 
-def test_unanswered_lecture_request_is_the_lecturers_only_reminder_of_the_event(bell, person):
+def test_lecturer_with_an_unanswered_request_is_only_reminded_to_answer_it(bell, person):
     plan = drawn_up("西一", lecturer=lecturer_named("何炳坤"))
     event = ask_lecturer(plan, drawn_from=None, by=person("jie"), at=(asked := now()))
     for before in (ONE_DAY, SECOND):

@@ -37,7 +37,7 @@ def note(name, kind, **values):
 # -- answering
 
 
-def test_repeated_leave_keeps_the_latest_reason_but_does_not_log_it(meeting):
+def test_latest_reason_for_leave_is_stored_but_not_logged(meeting):
     for reason, days in (("住院", 1), ("外出", 2), ("外出", 3)):
         row = excuse(meeting, "罗耀祥", reason, at=at(soon(days)))
     assert (row.reason, row.at) == ("外出", at(soon(2))), "said twice it is one"
@@ -66,7 +66,7 @@ def test_after_a_move_the_summary_separates_valid_from_outdated_replies(meeting)
 # -- until when
 
 
-def test_after_the_deadline_only_the_branch_can_enter_replies_until_the_start(context):
+def test_only_the_branch_can_enter_replies_between_the_deadline_and_the_event_start(context):
     event = published(wants_reply=True, reply_until=at(soon(5), "18:00"))
     answer(event, "罗耀祥", at=event.reply_until - timedelta(seconds=1))
     with pytest.raises(RuleBroken, match="回复已经截止，请直接联系支部"):
@@ -102,7 +102,7 @@ def test_only_living_invitees_are_expected_to_reply(context):
     assert (names(expected_people(event)), may_answer(event, member("谭永福"))) == (["罗耀祥"], False)
 
 
-def test_guest_member_is_asked_to_reply_only_to_own_events_that_want_replies(meeting):
+def test_guest_member_is_asked_to_reply_only_to_branch_events_that_need_replies(meeting):
     guest = member("周外来")
     assert own_reply(meeting, guest, now())
     for event in (published(), plan_event(drawn_up(wants_reply=True)), published("东二", wants_reply=True)):

@@ -33,7 +33,7 @@ def test_arrival_is_refused_too_early_too_late_or_for_unpublished_events(context
         assert refusal_of(partial(act, of, member("罗耀祥"), by=None, at=at(event.day, clock))) == why
 
 
-def test_postponing_detaches_arrivals_and_record_and_moving_back_restores_them(visitor):
+def test_moving_an_event_detaches_its_arrivals_and_record_until_it_is_moved_back(visitor):
     event, feng = published(day=soon(-1)), visitor("feng")
     arrive(event, member("罗耀祥"), by=None, at=now())
     sitting = start_record(outline_of(event, [event.unit]), event=event)[0].sitting

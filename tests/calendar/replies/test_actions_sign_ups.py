@@ -33,7 +33,7 @@ def test_after_the_deadline_sign_up_is_refused_but_withdrawal_works(context):
     assert own_reply(event, member("罗耀祥"), event.reply_until).why_not == "报名已经截止。"
 
 
-def test_sign_up_is_refused_for_cancelled_non_open_or_other_units_events(context):
+def test_sign_up_is_refused_if_the_event_is_cancelled_not_open_or_for_another_unit(context):
     event = activity()
     assert "不在您的报名范围内" in refusal_of(enter, event, "谭永福")
     cancel_event(event, "台风")
@@ -74,7 +74,7 @@ def test_moving_an_event_voids_its_sign_ups_and_moving_it_back_restores_them(ful
     assert (count_taken(full.id), promote(full, now())) == (3, [])
 
 
-def test_free_place_goes_to_the_queue_before_newcomers_until_the_start(full):
+def test_free_place_goes_to_the_first_waitlisted_member_until_the_event_starts(full):
     full.capacity += 1
     enter(full, "温家兴")
     assert promote(full, full.starts_at) == []

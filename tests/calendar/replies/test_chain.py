@@ -76,7 +76,7 @@ def replies(key):
     return {row.member.name: row.answer.label + row.reason for row in (*summary.attending, *summary.excused)}
 
 
-def test_chain_is_entered_without_overwriting_own_replies_and_can_be_undone(visitor):
+def test_pasted_chain_keeps_replies_that_members_gave_themselves_and_can_be_undone(visitor):
     event = published(wants_reply=True, contact="冯月好", content="1. 何炳坤")
     excuse(event, "黄国权", "住院")
     key, feng = event.id, visitor("feng")
@@ -140,7 +140,7 @@ def test_chain_text_with_a_different_event_time_is_detected():
         assert other_time_line(text, day, hours) == "", text
 
 
-def test_rest_button_marks_all_unambiguous_open_lines_as_attending(visitor):
+def test_button_for_the_remaining_names_marks_only_unambiguous_ones_as_attending(visitor):
     key, feng = published(day=ago(1), wants_reply=True).id, visitor("feng")
     path = f"/calendar/events/{key}"
     text = "例 一组 张三\n1. 一组 关树根\n2. 李丽华[抱拳]\n3. 温家兴 ✗\n4. 罗耀祥 不去\n请假：\n1. 何炳坤"

@@ -103,7 +103,7 @@ def exported_count(day):
     return next(row[7] for row in rows if row[2] == loaded(day.key).title)
 
 
-def test_attendance_count_agrees_in_event_record_and_export_in_any_entry_order(visitor):
+def test_attendance_count_is_the_same_everywhere_regardless_of_entry_order(visitor):
     clerk = visitor("feng")
     orders = permutations(("tick_all", "enter_leave", "begin", "mark"))
     for number, order in enumerate(order for order in orders if order.index("begin") < order.index("mark")):
@@ -143,7 +143,7 @@ def test_arrival_list_stays_editable_until_the_meeting_has_begun(day, monkeypatc
 
 
 @pytest.mark.parametrize("is_complete", [False, True])
-def test_recorded_absence_is_overridden_by_a_single_arrival_but_not_by_a_bulk_one(day, is_complete):
+def test_recorded_absence_is_overridden_by_an_individual_arrival_but_not_a_bulk_one(day, is_complete):
     day.begin()
     day.mark(is_complete=is_complete)
     everybody = [person.id for person in expected_people(loaded(day.key))]
@@ -177,7 +177,7 @@ def test_scans_at_the_door_are_shown_beside_the_count_of_a_complete_record(day, 
     assert [box["value"] for box in day.boxes()] == [str(member("谭永福").id)]
 
 
-def test_host_branch_cannot_see_the_guests_draft_record_or_absence_reasons(visitor):
+def test_host_branch_cannot_see_the_draft_record_or_absence_reasons_of_a_guest_branch(visitor):
     day = PartyDay(visitor("feng"), host="西一", audience=["西一", "东一"], co_holders=[unit("东一")])
     day.begin()
     day.mark(is_complete=True)

@@ -39,7 +39,7 @@ def test_reply_from_a_stale_page_needs_confirmation_after_a_move(visitor):
             hebo.submit(asked, path_of(event, act), status=303)
 
 
-def test_reply_from_a_stale_page_keeps_its_reason_or_reports_the_cancellation(visitor):
+def test_refused_stale_reply_keeps_the_typed_reason_or_says_the_event_is_cancelled(visitor):
     event, hebo = published(wants_reply=True), visitor("hebo")
     old = hebo.open(path_of(event))
     put_off(event, soon(11))
@@ -119,7 +119,7 @@ def test_recorder_is_warned_before_overwriting_a_newer_reply(visitor):
     assert "活动改到了" in feng.submit(page, path, status=422, **values)
 
 
-def test_stale_list_cannot_sign_people_up_or_out_after_a_move(visitor):
+def test_stale_reply_list_cannot_add_or_withdraw_sign_ups_after_a_move(visitor):
     event, feng = activity(), visitor("feng")
     path, (hebo,) = path_of(event, "sign-ups"), ticks("何炳坤")
     out = f"{path}/{hebo}/withdrawal"
@@ -134,7 +134,7 @@ def test_stale_list_cannot_sign_people_up_or_out_after_a_move(visitor):
     assert "活动改到了" in feng.submit(page, out)
 
 
-def test_recorders_invalid_selection_or_action_is_refused(visitor):
+def test_reply_list_refuses_an_invalid_selection_or_action(visitor):
     feng, path = visitor("feng"), path_of(published(wants_reply=True), "replies")
     assert "没有勾选人。" in feng.post(
         path, status=422, act="attend", chosen=["999999", "x", "-1", "9" * 40, "", *ticks("谭永福")]
@@ -223,7 +223,7 @@ def test_recorder_manages_sign_ups_for_members_even_after_the_deadline(visitor):
     assert ("代为报名" in page, "代为报名" in feng.open(listed)) == (True, False)
 
 
-def test_co_holder_manages_sign_ups_only_for_its_own_members(visitor):
+def test_co_hosting_branch_manages_sign_ups_only_for_its_own_members(visitor):
     event = activity("谭永福", capacity=None, unit="东二", audience=["东一", "东二"], co_holders=[unit("东一")])
     feng, path = visitor("feng"), path_of(event, "sign-ups")
     assert "谭永福" not in feng.open(path_of(event, "replies"))

@@ -160,7 +160,7 @@ def test_series_is_silently_extended_a_year_ahead_for_the_remaining_units(repeat
     )
 
 
-def test_series_uses_its_last_events_place_after_its_own_place_closes(repeat):
+def test_series_is_extended_with_the_place_of_its_last_event_if_its_own_place_closes(repeat):
     hall = hall_of(unit("东一"))
     series = repeat("樵东村", units=["东一", "东二"], place=hall, place_words="")
     repeat(since=date(2028, 1, 1))
@@ -287,7 +287,7 @@ def test_holiday_notice_does_not_move_past_events(late_notice):
     assert [bool(misplaced_in(late_notice, date(2027, 2, day))) for day in (4, 5)] == [True, False]
 
 
-def test_realignment_avoids_a_day_with_the_units_own_uncancelled_event(late_notice):
+def test_realignment_avoids_a_day_on_which_the_unit_already_has_an_event(late_notice):
     day, march = date(2027, 2, 12), events_of(late_notice, "东一")[6]
     put_off(march, day)
     assert list(misplaced_in(late_notice).values()) == [None, day]

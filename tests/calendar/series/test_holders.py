@@ -57,7 +57,7 @@ def test_imported_branch_gets_upcoming_party_days_and_loses_them_on_rollback(off
     assert in_db(places_of_party_days).keys().isdisjoint({"柳塘新村", "东九"})
 
 
-def test_reply_to_a_new_branchs_event_blocks_the_import_rollback(office, in_db):
+def test_import_rollback_is_refused_once_an_event_of_the_new_branch_has_a_reply(office, in_db):
     path = bring(office, roster("龙启明 柳塘新村党支部"))
     with in_db:
         excuse(coming("柳塘新村")[-1], "龙启明", "住院", is_on_behalf=True)
@@ -87,7 +87,7 @@ def test_background_job_adds_many_imported_branches_to_the_series(office, in_db,
     assert in_db(lambda: party_days("卫生院")) == []
 
 
-def test_new_branch_joins_the_series_leaves_on_dissolution_and_rejoins_on_undo(office, in_db):
+def test_branch_gets_party_days_when_founded_and_loses_them_while_dissolved(office, in_db):
     path = f"/units/{in_db(lambda: unit('樵东村').id)}/units/new"
     office.fill_in(path, kind="cooperative_branch", form="branch", name="东九党支部", short_name="东九")
     assert in_db(lambda: has_the_coming_days("东九"))
@@ -120,7 +120,7 @@ def test_a_new_branch_gets_no_date_after_the_end_of_the_series(office, in_db):
     assert in_db(lambda: [event.day for event in party_days("柳塘新村")]) == [first_day]
 
 
-def test_splitting_a_village_branch_moves_its_party_days_until_rolled_back(office, in_db):
+def test_splitting_a_village_branch_gives_its_party_days_to_the_new_branches(office, in_db):
     bring(office, roster("龙启明 岩门村党支部|万秀珍 岩门村党支部|孔令军 岩门村党支部"))
     path = uploaded(office, roster("龙启明 岩门村第一党支部|万秀珍 岩门村第二党支部"))
     assert "由党支部改为党总支" in office.open(path)
@@ -135,7 +135,7 @@ def test_splitting_a_village_branch_moves_its_party_days_until_rolled_back(offic
         assert (party_days("岩门村第二党支部"), has_the_coming_days("岩门村")) == ([], True)
 
 
-def test_event_asks_for_a_place_if_the_branchs_village_has_two_halls(office, in_db):
+def test_event_asks_for_a_place_if_the_village_of_its_branch_has_two_halls(office, in_db):
     bring(office, stations("岩门村 桥头党群服务站|岩门村 河口党群服务站"), "places")
     bring(office, roster("龙启明 岩门村第一党支部"))
     with in_db:

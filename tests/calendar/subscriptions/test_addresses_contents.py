@@ -59,7 +59,7 @@ def test_each_feed_kind_contains_the_expected_events(planned):
         assert titles(subscribed(kind, unit=unit, about=about)) & planned == expected, (kind, unit, about)
 
 
-def test_personal_feed_has_an_open_event_only_for_confirmed_members_or_lecturers(context):
+def test_open_event_is_in_the_personal_feed_only_for_confirmed_members_and_its_lecturer(context):
     event, other = activity(NAME, title="研学"), activity("麦小苗", NAME, title="义诊")
     mine = subscribed(FeedKind.PERSONAL)
     assert titles(mine) & {"研学", "义诊"} == {"研学"}
@@ -144,7 +144,7 @@ def test_feed_contains_no_phone_number_and_no_replies(address, kept):
     assert not re.search("13800001012|罗耀祥", read(address).text.replace("\r\n ", ""))
 
 
-def test_a_large_feed_costs_few_statements(address, statements):
+def test_large_feed_needs_few_sql_statements(address, statements):
     for _ in range(15):
         published()
     db.session.commit()
@@ -153,7 +153,7 @@ def test_a_large_feed_costs_few_statements(address, statements):
     assert len(seen) <= 12, seen
 
 
-def test_town_feed_contains_only_the_readers_own_event_of_a_town_wide_series(person):
+def test_town_feed_shows_a_town_wide_series_only_for_the_branch_of_the_subscriber(person):
     feed = make_feed(FeedKind.TOWN, unit=None, theme=None, by=person("hebo"), at=now())
     events = [event for event in events_in(feed, today()) if event.title == "每月5日主题党日"]
     assert {event.unit.short_name for event in events} == {"东一"}

@@ -37,7 +37,7 @@ def test_matching_etag_gives_304_without_rendering(address, monkeypatch):
         assert not {"Set-Cookie", "Last-Modified", "Content-Type"} & set(again.headers.keys()), form
 
 
-def test_replies_drafts_and_other_units_events_leave_the_feed_unchanged(address, kept):
+def test_feed_is_unaffected_by_replies_drafts_and_events_of_other_units(address, kept):
     before = read(address)
     answer(loaded(kept), "罗耀祥")
     plan_event(drawn_up())
