@@ -87,7 +87,7 @@ def test_late_duties_of_earlier_quarters_stay_on_the_desk_in_one_line(in_db, on,
 YESTERDAY = ago(1)
 
 
-def test_only_the_recorders_desk_lists_missing_records_and_groups_them_if_many(as_recorder, person):
+def test_missing_records_are_listed_on_the_recorder_desk_and_grouped_if_many(as_recorder, person):
     bare()
     for days, kind in ((1, "party_day"), (-1, "joint_meeting"), (-40, "party_day")):
         published("东一", soon(days), title="不用记的", kinds=(kind,))
@@ -115,7 +115,7 @@ def test_branch_desk_shows_its_quarter_with_links_to_start_missing_records(in_db
 
 
 @pytest.mark.both_engines
-def test_office_desk_counts_branches_that_held_all_of_this_months_meetings(in_db, on, visitor):
+def test_office_desk_counts_branches_that_held_all_meetings_due_this_month(in_db, on, visitor):
     on(LAST)
     in_db(lambda: final("东一", LAST, "party_day"))
     assert "1 / 2 个支部6月已开齐" in visitor("lin").open("/").words
@@ -176,7 +176,7 @@ def test_desk_shows_a_reopened_record_with_its_reason_and_other_drafts_in_one_li
     assert lines(person("wen"), "确认") == [], "the chair can sign in"
 
 
-def test_the_yearbook_of_last_year_is_asked_for_until_the_tenth_of_january(as_recorder, person):
+def test_desk_asks_for_the_previous_yearbook_with_a_deadline_of_january_10(as_recorder, person):
     for short in ("东一", "西一"):
         final(short, LAST)
     title, due = f"请报送{LAST.year}年支部工作手册", date(LAST.year + 1, 1, 10)
@@ -207,7 +207,7 @@ def test_recorder_with_office_and_village_roles_still_sees_missed_branch_duties(
     assert "个支部6月已开齐" in page
 
 
-def test_desk_accepts_a_record_dated_five_days_after_the_planned_party_day(in_db, on, visitor):
+def test_desk_does_not_ask_for_a_party_day_recorded_five_days_after_its_planned_date(in_db, on, visitor):
     with in_db:
         for month in (5, 6):
             published("东一", date(LAST.year, month, 5), title=f"{month}月党日")

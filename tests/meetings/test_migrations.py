@@ -45,7 +45,7 @@ def test_migration_restricts_unreviewed_criticism_and_stores_its_writer(context)
     assert (items[0].writer_id, list(meeting_differences())) == (writer_id, [])
 
 
-def test_migration_restricts_an_unanswered_draft_with_text_and_files(context):
+def test_migration_restricts_a_draft_with_files_if_the_criticism_question_is_unanswered(context):
     for answers, caption in (([], None), (["votes"], ""), (["criticism"], ""), (None, "")):
         meeting = with_pages(started("东一", headings=[MINUTES]), "记录本.jpg")
         item = meeting.sitting.minutes

@@ -138,7 +138,7 @@ def records(context):
     return [loaded(key) for key in keys]
 
 
-def test_criticism_is_found_by_exactly_those_who_may_read_it(records):
+def test_criticism_search_filter_agrees_with_the_read_criticism_permission(records):
     """The condition of the search and the rule are one, for every role at every level, member of the branch or none."""
     members = (None, member("何炳坤").id, member("温家兴").id)
     people = [(None, "东一", member_id) for member_id in members]
@@ -157,7 +157,7 @@ def test_criticism_is_found_by_exactly_those_who_may_read_it(records):
         assert found == allowed, (role, short, member_id)
 
 
-def test_branchs_own_secretary_may_confirm_a_record_with_criticism(context):
+def test_branch_secretary_may_confirm_a_record_with_criticism(context):
     assert verdict("confirm_meeting", somebody(Role.SECRETARY, "东一", None), started(kinds=("life_meeting",)))
 
 

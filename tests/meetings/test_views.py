@@ -192,7 +192,7 @@ def test_second_record_of_the_same_day_and_kind_needs_confirmation(visitor, in_d
     feng.submit(answer, action, status=303, is_another="y")
 
 
-def test_the_last_place_of_the_unit_is_offered_as_a_default(visitor, in_db):
+def test_last_meeting_place_of_the_unit_is_suggested_for_a_new_record(visitor, in_db):
     with in_db:
         unit = started(day=ago(2), place="祠堂").unit_id
         started(place="以前的地方")
@@ -231,7 +231,7 @@ def test_missed_meeting_can_be_recorded_later_by_pasting_its_minutes(visitor, in
         assert words in shown, words
 
 
-def test_pasted_minutes_use_the_missed_dutys_year_and_never_override_typed_values(visitor, in_db):
+def test_date_in_pasted_minutes_takes_its_year_from_the_missed_duty(visitor, in_db):
     feng, year = visitor("feng"), today().year - 2
     yearly = f"/meetings/new?unit={unit_id(in_db, '东一')}&since={year}-01-01"
     begun = feng.fill_in(yearly, text="组织生活会记录\n时间：12月20日晚上8点", form_edition=None)

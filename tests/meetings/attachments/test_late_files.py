@@ -15,7 +15,7 @@ def page(colour="red"):
     return [(BytesIO(photograph(colour)), "互评.jpg")]
 
 
-def test_new_or_restored_file_is_restricted_until_criticism_is_answered_again(visitor):
+def test_new_or_restored_file_is_restricted_until_the_criticism_question_is_answered(visitor):
     feng, ji = begun(visitor, "").press("都没有"), visitor("ji")
     feng.visitor.post("/meetings/1/files", status=303, file=page())
     ji.open("/meetings/1/files/1", 403)
@@ -29,7 +29,7 @@ def test_new_or_restored_file_is_restricted_until_criticism_is_answered_again(vi
     ji.open("/meetings/1/files/2", 403)
 
 
-def test_stale_criticism_answer_does_not_release_a_newer_attachment(visitor):
+def test_answering_no_criticism_on_a_stale_page_keeps_a_newer_file_restricted(visitor):
     feng = begun(visitor, file=page())
     feng.visitor.post("/meetings/1/files", status=303, file=page("green"))
     assert "刚刚改过" in feng.press("没有", "criticism").page

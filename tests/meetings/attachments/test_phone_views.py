@@ -120,7 +120,7 @@ def remove_role():
 
 
 @pytest.mark.parametrize("end", [expire, finalise, disable_issuer, remove_role])
-def test_ended_upload_code_gives_the_same_404_as_a_wrong_one(code, phone, in_db, end):
+def test_expired_or_revoked_upload_code_gives_the_same_404_as_a_wrong_code(code, phone, in_db, end):
     hand = phone()
     form = hand.open(code)
     in_db(end)
@@ -154,7 +154,7 @@ def test_upload_code_expires_after_the_configured_number_of_minutes(start):
     assert valid == [None, upload, upload, None], "the first: the clock was set back"
 
 
-def test_the_code_opens_no_other_page(code, phone):
+def test_upload_code_gives_no_access_to_other_pages(code, phone):
     hand = phone()
     send(hand, code, photograph("red"))
     for path in ("", "/files", "/files/1", "/documents/record.docx"):

@@ -46,7 +46,7 @@ def test_photographs_and_captions_appear_in_print_and_word(feng):
     assert (len(Document(BytesIO(content)).inline_shapes), "清理水圳" in words_of(content)) == (2, True)
 
 
-def test_photograph_sheet_takes_at_most_six_without_duplicates(feng, in_db):
+def test_photograph_sheet_has_at_most_six_photographs_and_no_duplicates(feng, in_db):
     feng.post(FILES, file=(BytesIO(photograph("cyan")), "签到表.jpg"))
     for colours in ("red red green", "blue black white grey", "pink"):
         add(feng, *colours.split())
@@ -71,7 +71,7 @@ def test_photograph_is_visible_to_readers_of_any_record_that_has_it(feng, visito
     visitor("jie").open(addresses[0], status=404)
 
 
-def test_a_removed_photograph_is_put_back_with_its_caption_within_a_day(feng, in_db):
+def test_removed_photograph_can_be_restored_with_its_caption_within_a_day(feng, in_db):
     add(feng, "red", "green")
     feng.post(WORDS, **{"words-1": "清理水圳"})
     assert "已删除 red.jpg" in feng.post(WORDS, htmx=True, remove=1)

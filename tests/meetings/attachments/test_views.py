@@ -177,7 +177,7 @@ def test_paper_check_records_who_checked_and_can_be_undone(visitor, feng, in_db)
     ]
 
 
-def test_removing_a_file_clears_the_check_and_putting_it_back_restores_it(visitor, feng, in_db):
+def test_restoring_a_removed_file_restores_the_earlier_paper_check(visitor, feng, in_db):
     upload(feng, ("一.jpg", photograph()))
     feng.post(CHECKING)
     assert "已逐字核对" in feng.post(f"{FILES}/1/removal", htmx=True)

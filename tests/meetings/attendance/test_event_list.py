@@ -37,7 +37,7 @@ def record_with_ticked_arrivals():
     return key, len(came)
 
 
-def test_one_press_stores_exactly_the_ticked_arrivals_as_present(visitor, in_db):
+def test_attendance_form_prefilled_from_event_arrivals_is_saved_with_one_click(visitor, in_db):
     key, count = in_db(record_with_ticked_arrivals)
     feng = visitor("feng")
     page = feng.open(f"/meetings/{key}/minutes")
@@ -49,7 +49,7 @@ def test_one_press_stores_exactly_the_ticked_arrivals_as_present(visitor, in_db)
     assert f"实到 {count} 人，缺席 2 人" in feng.open(f"/meetings/{key}/minutes").words
 
 
-def test_event_list_ignores_door_scans_but_includes_a_late_leave(context):
+def test_event_list_omits_earlier_arrivals_but_includes_leave_entered_later(context):
     event = published("东一", ago(1), wants_reply=True)
     arrive(event, member("冯月好"), by=account("feng"), at=now())
     event_id, meeting = event.id, begun(event)
@@ -67,7 +67,7 @@ def tick(clerk, in_db, key, act, *names):
     return clerk.open(clerk.post(f"/calendar/events/{event_id}/replies", status=303, chosen=ids, act=act).location)
 
 
-def test_open_record_follows_later_changes_to_the_events_arrivals(visitor, in_db):
+def test_attendance_in_an_open_record_is_updated_when_event_arrivals_change(visitor, in_db):
     key, count = in_db(record_with_ticked_arrivals)
     feng, before = visitor("feng"), in_db(lambda: marks_of(key))
     assert f"现在是实到 {count} 人" in tick(feng, in_db, key, "arrive", "李丽华")
@@ -116,7 +116,7 @@ def test_arrival_changes_neither_a_final_record_nor_detailed_attendance_marks(vi
         assert in_db(partial(marks_of, key)) == before
 
 
-def test_record_begun_without_an_event_takes_the_matching_events_arrivals(visitor, in_db):
+def test_new_record_is_linked_to_a_matching_event_and_takes_its_arrivals(visitor, in_db):
     day, feng = ago(500), visitor("feng")
 
     def party_days():

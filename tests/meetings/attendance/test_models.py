@@ -49,7 +49,7 @@ def test_counts_respect_online_election_and_time_options(options, present, entit
         (AWAY, {"made_up_on": date(2026, 5, 7)}, "m7.made_up_on: 甲补课的日期应在"),
     ],
 )
-def test_marks_that_contradict_each_other_are_refused_at_their_field(presence, marks, words):
+def test_contradictory_attendance_marks_are_refused_with_a_field_error(presence, marks, words):
     mark = AttendanceMark(7, presence, **marks)
     assert words in field_refusal(refuse_mark, mark, name="甲", meeting_day=date(2026, 5, 4), today=date(2026, 5, 6))
 

@@ -54,7 +54,7 @@ def figures():
     return {line.name: (line.is_expected, line.is_entitled) for line in started("东一", day=DAY).attendance}
 
 
-def test_roll_uses_the_rights_held_before_the_meetings_own_decisions():
+def test_decisions_of_a_meeting_do_not_change_the_rights_on_its_own_roll():
     for number, (_, dates, kind, since, details, *_) in enumerate(DECISIONS):
         enter(enrol(f"党员{number}", short="东一", **dates), kind, str(since), **details)
     roll = figures()
@@ -95,7 +95,7 @@ def holder(kind=PostKind.ORGANISATION_OFFICER):
         (K.AWAY, EVE, True, "组织关系 stays"),
     ],
 )
-def test_committee_roll_excludes_members_unable_to_act_on_that_day(kind, since, is_seated, source):
+def test_committee_roll_excludes_deceased_departed_and_suspended_members(kind, since, is_seated, source):
     before, member = seated(), holder()
     enter(member, kind, str(since))
     assert before - seated() == (set() if is_seated else {member.name}), source
@@ -119,7 +119,7 @@ def test_committee_roll_on_election_day_lists_the_newly_elected_members(last):
         assert started("东一", day=DAY).chair_name == secretary.name
 
 
-def test_group_record_defaults_to_the_group_leader_and_uses_its_former_name():
+def test_group_record_has_the_leader_as_chair_and_the_group_name_of_its_day():
     group, leader = unit("第一小组"), holder()
     db.session.execute(delete(Post))
     db.session.add(Post(unit=group, member=leader, kind=PostKind.GROUP_LEADER, since=DAY, basis="推选"))

@@ -36,7 +36,7 @@ from xiqiao.members.models import Post, PostKind
 from xiqiao.members.rolls import RollStanding
 
 
-def test_roll_refresh_copies_arrivals_and_leaves_only_to_unmarked_members(context):
+def test_roll_refresh_copies_arrivals_and_excused_absences_only_to_unmarked_members(context):
     other, event = (published("东一", ago(days), wants_reply=True) for days in (1, 2))
     arrive(event, member("黄国权"), by=None, at=now())  # before the record is begun
     meeting = committed(start_record(outline_of(event, [event.unit]), event=event)[0])

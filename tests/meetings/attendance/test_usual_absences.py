@@ -32,7 +32,9 @@ def absences(key):
 
 
 @pytest.mark.parametrize(("states_day", "clicks"), [(True, 9), (False, 10)])
-def test_repeating_last_meetings_twelve_absences_takes_at_most_ten_clicks(visitor, in_db, states_day, clicks):
+def test_record_reusing_twelve_absences_from_the_last_meeting_takes_at_most_ten_clicks(
+    visitor, in_db, states_day, clicks
+):
     names = [
         f"{family}{given}"
         for family in "赵钱孙吴郑"
@@ -53,7 +55,7 @@ def test_repeating_last_meetings_twelve_absences_takes_at_most_ten_clicks(visito
     assert in_db(lambda: absences(2)) == absent
 
 
-def test_only_lasting_absence_reasons_of_the_last_such_meeting_are_offered(visitor, in_db):
+def test_only_long_term_absences_from_the_last_meeting_of_the_same_kind_are_offered(visitor, in_db):
     with in_db:
         last_meeting({"何炳坤": AbsenceReason.AGE}, 60)
         last_meeting(USUAL | {"潘秀珍": AbsenceReason.ILLNESS})

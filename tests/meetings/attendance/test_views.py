@@ -98,7 +98,7 @@ def test_concurrent_attendance_edit_shows_both_versions_to_choose_from(feng, vis
     assert marks() == {LI: "线上"}
 
 
-def test_stale_page_keeps_another_recorders_absence_ticks(feng, visitor, marks):
+def test_saving_a_stale_page_keeps_absences_ticked_by_another_recorder(feng, visitor, marks):
     page = feng.open(MINUTES)
     visitor("wen").fill_in(MINUTES, ABSENCES, act="rest", ticked=HE)
     feng.submit(page, ABSENCES, status=303, ticked=GUEST)
@@ -122,7 +122,7 @@ def test_absence_ticks_autosave_and_one_button_marks_the_rest_present(feng, mark
     assert list(marks().values()) == ["到会"] * 10, "who is not ticked any more came too"
 
 
-def test_talk_record_ticks_participants_instead_of_absentees(visitor, begin, marks):
+def test_attendance_form_of_a_talk_asks_for_participants_instead_of_absentees(visitor, begin, marks):
     begin("东一", kinds=("talk",))
     feng = visitor("feng")
     page = feng.open(MINUTES)

@@ -46,7 +46,7 @@ def test_stored_document_is_not_served_to_readers_barred_from_its_criticism(visi
     assert words_of(visitor("feng").client.get(f"/meetings/{plain}/versions/2/record.docx").data)
 
 
-def test_stored_document_is_withheld_from_outsiders_once_a_correction_closes_its_text(visitor, in_db):
+def test_stored_document_is_withheld_from_outsiders_once_its_text_is_marked_as_criticism(visitor, in_db):
     key = in_db(stored)
 
     def is_stored(login):
@@ -70,7 +70,7 @@ def test_the_database_itself_refuses_to_change_or_remove_a_document(context, sta
         db.session.execute(text(statement))
 
 
-def test_doctor_notices_a_document_that_was_exchanged(context):
+def test_doctor_reports_a_final_document_whose_digest_has_changed(context):
     stored()
     for level in ("good", "bad"):
         assert next(each for each in examine() if each.subject == "定稿件").level == level

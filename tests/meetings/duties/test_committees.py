@@ -87,7 +87,7 @@ def test_a_branch_has_a_committee_while_it_has_seven_full_members(branch):
 
 @pytest.mark.both_engines
 @pytest.mark.parametrize(("name", "size", "has_seat"), [("东二委员1", 8, True), ("东二党员0", 7, False)])
-def test_committee_ends_below_two_seats_or_seven_full_members(branch, name, size, has_seat):
+def test_branch_has_no_committee_with_fewer_than_two_seats_or_seven_full_members(branch, name, size, has_seat):
     """Nobody entered that the post was left (纪律处分条例: 留党察看 ends it, and it does not come back afterwards)."""
     grow(size)
     db.session.execute(delete(Post).filter_by(member_id=member("东二委员2").id))

@@ -45,7 +45,7 @@ def test_frequency_table_error_names_the_invalid_line(typed, sentence):
         TABLE.parse(typed)
 
 
-def test_the_hint_names_the_columns_and_their_choices():
+def test_frequency_table_hint_names_the_columns_and_their_choices():
     assert "类别、频次、最少次数、对象、依据。频次" in TABLE.hint()
     assert LEAST_PRESENT.kind.hint().endswith("依据。")
 

@@ -62,7 +62,7 @@ def test_records_from_before_the_first_day_of_use_count_but_are_not_required():
     assert completion_by_unit(PARTY_DAY, [branch], WHOLE.since, WHOLE.until)[branch.id][:2] == (1, 3)
 
 
-def test_party_group_owes_meetings_once_its_branch_is_enabled():
+def test_party_group_has_duties_once_its_branch_is_enabled():
     create_unit(UnitKind.PARTY_GROUP, "东一党支部新小组", "东一新小组", unit("东一"), founded_on=date(YEAR, 2, 1))
     assert counted(board(), "group_meeting", "东一新小组") == []
     assert branches_not_enabled(unit("东一新小组")) == ["东一"]
@@ -147,7 +147,7 @@ def test_ended_branch_has_duties_only_until_its_end():
     assert branch.id not in {duty.debtor.unit_id for duty in board(shown=year_of(date(YEAR + 1, 1, 1))).duties}
 
 
-def test_asked_period_begins_no_later_than_the_first_enabled_units_quarter():
+def test_asked_period_reaches_back_to_the_quarter_in_which_the_first_unit_was_enabled():
     enable("东二", on=date(YEAR, 4, 1))
     for enabled_on, since, months in (
         (None, date(YEAR, 1, 1), 6),

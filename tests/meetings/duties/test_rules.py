@@ -115,7 +115,7 @@ def test_no_record_is_required_before_first_use_or_after_the_unit_ended():
     assert settled[0].why_not == "2026年第1季度在开始使用本系统（2026年4月1日）以前，没有记录的不计。"
 
 
-def test_duty_of_two_meetings_is_met_by_the_two_earliest_records():
+def test_duty_requiring_two_meetings_is_met_by_the_two_earliest_records():
     first, second, third = held("03-01", "talks", key=3), held("05-01", "talks", key=2), held("09-01", "talks")
     [duty] = settle(duties_of(branch(), TALKS), [third, second, first])
     assert duty.met_by == (first, second)
@@ -206,7 +206,7 @@ def test_branch_rows_include_their_groups_and_follow_tree_order(board):
     ]
 
 
-def test_board_cell_for_groups_links_to_the_last_record_or_a_missing_one(board, as_recorder):
+def test_board_cells_link_to_an_existing_record_or_to_the_new_record_form(board, as_recorder):
     shown = branch_board(Unit(path="/9/"), board, SPRING, SPRING.until)
     assert [(field.text, field.url, field.months) for _, fields in shown.rows for field in fields] == [
         ("不计", "", 1),

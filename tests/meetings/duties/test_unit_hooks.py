@@ -63,7 +63,7 @@ def test_successor_inherits_the_open_tasks_and_late_duties_of_a_merged_branch(vi
         assert "东一" in {duty.debtor.name for duty in hidden}
 
 
-def test_successors_clerk_can_finish_the_merged_branchs_drafts(visitor, in_db, hold):
+def test_clerk_of_the_successor_can_finish_the_drafts_of_a_merged_branch(visitor, in_db, hold):
     draft, settled = hold(ready, "东一"), hold(finalised, "东一", title="以前的会")
     in_db(merge_east_one)
     feng = visitor("feng")

@@ -65,7 +65,7 @@ def test_record_is_flagged_as_not_counted_only_if_a_duty_needs_it(visitor, branc
     assert ["没有计入" in feng.open(f"/meetings/{key}") for key in (unneeded, awaited)] == [False, True]
 
 
-def test_a_record_that_counts_for_nothing_is_listed_with_its_reason(visitor, branch, in_db):
+def test_record_that_meets_no_duty_is_listed_with_the_reason(visitor, branch, in_db):
     with in_db:
         final("东一", NINTH, "training", title="读书班")
         final("东一", NINTH, "party_day", title="草稿", state=MeetingState.DRAFT)
@@ -123,7 +123,7 @@ def test_url_of_an_unknown_duty_is_404(visitor, branch, in_db):
     zhou.open(f"/duties/{branch}/party_day/{BEFORE}/12/waiver")
 
 
-def test_the_office_waives_a_duty_with_a_reason_and_takes_it_back(visitor, branch, in_db):
+def test_office_can_waive_a_duty_with_a_reason_and_withdraw_the_waiver(visitor, branch, in_db):
     zhou, path = visitor("zhou"), f"/duties/{branch}/{MAY}/waiver"
     for other in (f"{unit_id(in_db, '东二')}/party_day/{BEFORE}/4", f"{branch}/party_lecture/{BEFORE}/4"):
         zhou.post(f"/duties/{other}/waiver", status=303, reason="台风")
@@ -200,7 +200,7 @@ def test_reminder_stays_on_the_desk_until_the_meeting_is_held(visitor, branch, i
     assert "下面 2 个单位" in visitor("ashen").open("/log")
 
 
-def test_reminder_to_a_group_appears_on_its_branchs_desk_before_the_deadline(visitor, in_db):
+def test_reminder_to_a_party_group_appears_on_the_branch_desk_before_the_deadline(visitor, in_db):
     with in_db:
         bare()
         enable("东一", on=today().replace(day=1))

@@ -37,7 +37,7 @@ def test_recording_a_planned_event_takes_seven_clicks(visitor, in_db):
     assert ("待主持人确认" in feng.page, feng.clicks) == (True, 7)
 
 
-def test_hours_are_optional_but_an_end_needs_a_start(visitor, in_db):
+def test_meeting_times_are_optional_but_an_end_time_needs_a_start_time(visitor, in_db):
     assert "请也写开始时间" in begun(visitor, ends="21:00").page
     answered(begun(visitor)).press("都没有").press("登记纸质签字").press("登记签字并定稿")
     assert in_db(lambda: record_of(loaded(1), reads_criticism=True).time_text).endswith("）")
@@ -72,7 +72,7 @@ def test_recorder_can_mark_undetected_criticism_by_hand(visitor):
     assert not is_read_outside(visitor, "太懒")
 
 
-def test_life_meeting_stays_restricted_whatever_the_answer(visitor):
+def test_life_meeting_stays_restricted_even_if_the_recorder_answers_no_criticism(visitor):
     feng = begun(visitor, "何炳坤太懒。", "组织生活会")
     for question in ("criticism", "neither"):
         feng.visitor.post("/meetings/1/answers", status=303, question=question, value="no")
@@ -174,7 +174,7 @@ def test_record_submitted_before_the_upgrade_is_checked_only_if_it_is_returned(v
     assert len(wen.open("/meetings/1/check").differences) == 1
 
 
-def test_a_party_day_is_offered_the_theme_of_its_month(visitor, in_db):
+def test_editor_suggests_the_monthly_guide_topic_for_a_party_day(visitor, in_db):
     def party_day(day, topic):
         guide = save_guide(day.year, day.month, {"topic": topic}, drawn_from=None, by=account("zhou"))
         publish_guide(guide, by=account("zhou"), at=now())

@@ -21,7 +21,7 @@ def head(clerk):
     return {cell.text_content(): " ".join(cell.getnext().text_content().split()) for cell in cells}
 
 
-def test_spaced_out_labels_are_read_as_suggestions_and_checked(visitor):
+def test_labels_with_spaces_between_characters_are_recognised_in_pasted_minutes(visitor):
     feng = begun(visitor, "地　　点：文化室\n主 持 人：罗耀祥\n记 录 人：郭美玲\n缺　席：潘秀珍\n一、清淤。")
     firsts = [feng.offers(question)[0].split()[0] for question in ("place", "chair", "recorder")]
     assert (firsts, "记录人" in feng.open_questions) == (["文化室", "罗耀祥", "郭美玲"], True)
@@ -29,12 +29,12 @@ def test_spaced_out_labels_are_read_as_suggestions_and_checked(visitor):
     assert [line.split("|")[0].split()[1] for line in feng.differences] == ["地点", "主持人", "记录人", "出席情况"]
 
 
-def test_person_chairing_on_anothers_behalf_is_suggested_first(visitor):
+def test_person_who_chairs_on_behalf_of_another_is_suggested_first_as_chair(visitor):
     for chair, other in (("罗耀祥", "温家兴"), ("温家兴", "罗耀祥")):
         assert begun(visitor, f"{chair}受{other}委托主持。", is_another="y").offers("chair")[0].startswith(chair)
 
 
-def test_lecturer_and_title_are_asked_and_printed(visitor):
+def test_editor_asks_for_lecturer_and_lecture_title_and_the_record_prints_them(visitor):
     feng = answered(begun(visitor, LECTURE, "党课")).press("都没有")
     assert (feng.open_questions, head(feng).keys() & {"授课人", "题目"}) == (["授课人"], set())
     feng.press("何炳坤", "lecturer").press("《桑基鱼塘的来历》", "lecture_title")
@@ -106,7 +106,7 @@ def test_empty_summary_asks_to_choose_sentences_or_says_that_none_qualify(visito
         assert ("没有可以写入纪要的" in feng.page, feng.tree.xpath("//article")) == (True, []), name
 
 
-def test_a_record_that_an_earlier_release_made_final_keeps_its_summary(visitor, monkeypatch):
+def test_record_finalised_by_an_earlier_release_keeps_its_summary_paper(visitor, monkeypatch):
     monkeypatch.setattr(snapshot, "LAYOUT", 8)
     feng = answered(begun(visitor)).press("都没有").press("登记纸质签字").press("登记签字并定稿")
     paper = Document(BytesIO(feng.visitor.open("/meetings/1/documents/minutes.docx").response.data))

@@ -66,7 +66,7 @@ def test_submitting_a_form_after_its_pictures_expired_reports_their_loss(visitor
     assert ("第 1 张图片：时间太久，没有留住" in feng.page, files(in_db)) == (True, [])
 
 
-def test_later_word_attachment_is_restricted_until_criticism_is_answered(visitor):
+def test_word_file_added_later_is_restricted_until_the_criticism_question_is_answered(visitor):
     feng = begun(visitor)
     feng.visitor.post("/meetings/1/files", status=303, file=word("对何炳坤提出批评。"))
     visitor("ji").open("/meetings/1/files/1", 403)
@@ -94,7 +94,7 @@ def test_several_word_files_are_refused(visitor):
     assert (feng.page.status, "一个 Word 文件记一次会议" in feng.page, feng.value("text")) == (422, True, "已写的")
 
 
-def test_second_word_file_replaces_the_first_files_text_but_keeps_typed_text(visitor, in_db):
+def test_second_word_file_replaces_the_text_of_the_first_but_keeps_typed_text(visitor, in_db):
     feng = Clerk(visitor("feng"), "/meetings/new").tick("支委会")
     feng.press("读取原文", text="写在前面", file=word("时间：2026年5月8日\n修路", photograph("red")))
     feng.press("开始记录", text=feng.value("text") + "，写在后面", file=word("时间：2026年6月8日\n装灯"))

@@ -69,7 +69,7 @@ def test_corrected_minutes_give_the_same_papers_as_minutes_entered_correctly(vis
     assert corrected_papers == papers(in_db, 2)
 
 
-def test_task_and_subject_removed_from_the_text_raise_differences_but_are_kept(visitor, in_db):
+def test_removing_a_task_and_subject_from_the_text_keeps_them_and_reports_differences(visitor, in_db):
     feng = rewrite(
         entered(visitor, RIGHT), RIGHT.replace("一、修建村道\n大家同意。由罗耀祥负责联系施工队，月底前完成。\n", "")
     )
@@ -82,7 +82,7 @@ def test_task_and_subject_removed_from_the_text_raise_differences_but_are_kept(v
     assert in_db(lambda: (len(loaded(1).tasks), loaded(1).sitting.minutes.subjects)) == (2, "修建村道\n慰问老人")
 
 
-def test_outsider_may_not_correct_a_task_from_text_that_is_closed_as_criticism(visitor, in_db):
+def test_outsider_cannot_correct_a_task_from_text_that_is_marked_as_criticism(visitor, in_db):
     feng = rewrite(entered(visitor, RIGHT), RIGHT.replace("罗耀祥", "李丽华"))
     value = next(button["value"] for button in feng.page.document.all("button") if button.get("name") == "value")
     with in_db:

@@ -31,7 +31,7 @@ def reads(person):
 
 
 @pytest.mark.both_engines
-def test_village_writer_can_read_their_criticism_only_until_the_record_is_final(by_village, visitor):
+def test_village_user_can_read_criticism_they_wrote_only_until_the_record_is_final(by_village, visitor):
     liang = by_village()
     assert (reads(visitor("ji")), reads(liang.visitor)) == (False, True)
     answered(liang).press("有 ", "criticism").press("没有表决")
@@ -49,13 +49,13 @@ def test_village_writer_can_finish_a_life_meeting(by_village, visitor, in_db):
     assert in_db(lambda: loaded(1).is_settled)
 
 
-def test_village_writers_photographed_pages_are_hidden_from_others(by_village, visitor):
+def test_pages_photographed_by_a_village_user_are_hidden_from_other_outsiders(by_village, visitor):
     liang = by_village("", file=[(BytesIO(photograph("red")), "记录本.jpg")])
     visitor("ji").open("/meetings/1/files/1", 403)
     liang.press("有对个人的批评意见").visitor.open("/meetings/1/files/1")
 
 
-def test_photographs_beside_a_text_are_restricted_until_criticism_is_answered(by_village, visitor, in_db):
+def test_photographs_sent_with_text_are_restricted_until_the_criticism_question_is_answered(by_village, visitor, in_db):
     liang = by_village("支部党员大会记录，见照片", file=[(BytesIO(photograph("red")), "记录本.jpg")])
     assert in_db(lambda: [file.words for file in loaded(1).files]) == [""]
     visitor("ji").open("/meetings/1/files/1", 403)

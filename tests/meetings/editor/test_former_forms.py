@@ -51,7 +51,7 @@ def test_legacy_form_values_count_as_answers(text, then, state, visitor, in_db):
         assert meeting.sitting.minutes.is_criticism is (text == CRITICISM)
 
 
-def test_legacy_start_from_an_event_takes_its_place_and_the_secretary_as_chair(visitor, in_db):
+def test_legacy_start_form_uses_the_event_place_and_makes_the_secretary_chair(visitor, in_db):
     event = in_db(an_event)
     feng = visitor("feng")
     feng.post(f"/meetings/start/{event}", status=303)
@@ -62,7 +62,7 @@ def test_legacy_start_from_an_event_takes_its_place_and_the_secretary_as_chair(v
 
 
 @pytest.mark.parametrize("text", ["商量修路。", CRITICISM])
-def test_legacy_forms_take_a_record_from_its_event_to_the_final_state(text, visitor, in_db):
+def test_record_of_an_event_can_be_started_and_finalised_with_the_legacy_forms(text, visitor, in_db):
     feng = visitor("feng")
     feng.post(f"/meetings/start/{in_db(an_event)}", status=303)
     mark_each_present(feng, in_db)
@@ -74,7 +74,7 @@ def test_legacy_forms_take_a_record_from_its_event_to_the_final_state(text, visi
         assert meeting.sitting.minutes.is_criticism is (text == CRITICISM)
 
 
-def test_legacy_roll_button_works_and_differences_must_still_be_checked(visitor, in_db):
+def test_differences_are_still_checked_after_using_the_legacy_attendance_button(visitor, in_db):
     feng = Clerk(visitor("feng"), f"/calendar/events/{in_db(an_event)}").press("开始记录").visitor
     write(feng, "何炳坤主持。商量修路。")
     feng.post("/meetings/1/attendance", status=303, act="rest", shown="")

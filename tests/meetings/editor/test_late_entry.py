@@ -30,13 +30,13 @@ def offered_days(clerk):
         ("2026年1月14日", "2026-01-14", ["2026-01-14"]),
     ],
 )
-def test_pasted_day_is_filled_in_only_with_its_year(feng, written, filled, offered):
+def test_date_in_pasted_minutes_is_prefilled_only_if_it_has_a_year(feng, written, filled, offered):
     feng.paste(f"时间：{written}\n一、商量修路。")
     assert (feng.value("day"), offered_days(feng)) == (filled, offered)
 
 
 @pytest.mark.parametrize("typed", ["1月8日", "1.8", "一月八日"])
-def test_typed_day_without_a_year_is_offered_in_both_years(feng, in_db, typed):
+def test_date_typed_without_a_year_offers_this_year_and_last_year(feng, in_db, typed):
     feng.press("开始记录", day=typed)
     assert "是哪一年开的？" in feng.page
     assert offered_days(feng) == ["2025-01-08", "2026-01-08"]

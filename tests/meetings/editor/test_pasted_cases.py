@@ -213,7 +213,7 @@ def test_answers_that_contradict_the_text_redirect_to_the_check_page(name, label
         assert feng.red_buttons == []
 
 
-def test_edited_text_raises_differences_and_the_chair_is_shown_those_that_the_clerk_accepted(visitor, in_db):
+def test_chair_is_shown_the_differences_that_the_clerk_accepted(visitor, in_db):
     feng = begun(visitor, "text-corrected", "2026年8月14日").choose("place", "东一祠堂").choose("chair", "温家兴")
     mark_absent(feng.choose("recorder", "冯月好"), {"关树根": "因病"})
     text = minutes("text-corrected").replace("关树根", "潘秀珍").replace("14日", "15日")

@@ -47,7 +47,7 @@ def test_moving_a_record_to_another_unit_keeps_its_text_and_replaces_the_roll(vi
         assert logged("meeting.handed_to_unit") == ["温家兴把会议记录 十一月党员大会 从樵东村换到东一"]
 
 
-def test_changing_the_unit_is_refused_for_a_once_final_or_duplicate_record(context):
+def test_record_cannot_change_unit_if_it_was_ever_final_or_would_be_a_duplicate(context):
     joint, once_final = started("东一", "东二"), finalised("东一", title="定过稿")
     reopen(once_final, "漏记")
     void(loaded(sibling_records(joint)[0].id), "重复")

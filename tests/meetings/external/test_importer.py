@@ -96,13 +96,13 @@ def test_existing_record_is_reported_as_a_duplicate(take_in):
         ({2: "、"}, "请选择会议类别"),
     ],
 )
-def test_a_refused_line_says_why(take_in, changed, words):
+def test_refused_import_row_shows_the_reason(take_in, changed, words):
     batch = take_in([changed.get(place, cell) for place, cell in enumerate(ASSEMBLY)])
     assert actions(batch) == [Action.CONFLICT]
     assert words in reasons(batch)
 
 
-def test_two_figures_in_one_cell_are_not_guessed():
+def test_cell_with_ambiguous_expected_and_present_counts_is_refused():
     read = expected_reader("应到/实到")
     assert read("应到人数12，实到10") == read("应到12人.实到10人") == "12/10"
     for cell in ("实到10人，应到12人", "12.5"):
@@ -163,7 +163,7 @@ def ticks():
     return [(each.sitting.title, each.on_platform_at is not None, each.on_platform_by_name) for each in records()]
 
 
-def test_platform_import_flags_existing_records_and_rollback_clears_only_those(take_in):
+def test_rollback_clears_only_the_platform_ticks_that_the_import_set(take_in):
     final("东一", ON, "party_lecture", title="由这一批勾选", state=MeetingState.DRAFT)
     final("东二", ON, "party_lecture", title="以前勾选", on_platform_at=now(), on_platform_by_name="文书")
     batch = take_in(ASSEMBLY, COMMITTEE, ["东二", *ASSEMBLY[1:]])

@@ -152,7 +152,7 @@ def test_brief_and_full_records_cannot_be_edited_with_each_others_forms(visitor,
     assert feng.open(f"{full}/entry", 303).location == f"{full}/minutes"
 
 
-def test_stale_correction_of_a_brief_conflicts_and_overwrites_nothing(visitor, in_db, path, fields):
+def test_stale_correction_of_a_brief_record_is_refused_with_a_conflict(visitor, in_db, path, fields):
     feng, entry = visitor("feng"), "/meetings/1/entry"
     feng.fill_in(path, **fields)
     feng.fill_in("/meetings/1/reopening", reason="抄错")

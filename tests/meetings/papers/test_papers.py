@@ -35,7 +35,7 @@ def with_votes_and_grades():
     return meeting
 
 
-def test_lecture_within_a_members_meeting_has_its_own_sheet_while_the_rule_is_on(context):
+def test_lecture_in_a_members_meeting_gets_its_own_sheet_if_the_rule_is_enabled(context):
     meeting = started("东一", kinds=("members_meeting", "party_lecture"))
     meeting.number = 2
     record = record_of(meeting, reads_criticism=True)

@@ -16,7 +16,7 @@ NAMES = {"names": "1. 罗耀祥\n2. 李 丽 华\n冯月好", "seats": "2", "subj
 DAY = soon(7)
 
 
-def test_the_ballots_of_a_planned_election_bear_its_candidates(visitor, hold):
+def test_ballot_of_a_planned_election_lists_the_typed_candidates(visitor, hold):
     key, feng = hold(published, "东一", DAY, kinds=("members_meeting", "committee_election")), visitor("feng")
     address = f"/meetings/planned/{key}/ballot"
     assert f'href="{address}"' in feng.open(f"/calendar/events/{key}/replies").html

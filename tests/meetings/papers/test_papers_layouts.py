@@ -83,7 +83,7 @@ WORDINGS = {
 
 
 @pytest.mark.parametrize(("draw", "case"), [(draw, case) for draw, cases in WORDINGS.items() for case in cases])
-def test_each_paper_says_what_the_record_holds(draw, case):
+def test_each_paper_prints_the_expected_details_of_the_record(draw, case):
     changes, said, *unsaid = case
     text = read(draw(varied(**changes)))
     assert said in text
@@ -149,7 +149,7 @@ Signatures(roles=('主持人', '记录人'), has_seal=False)"""
     )
 
 
-def test_the_minutes_have_the_decisions_and_no_speeches():
+def test_summary_paper_has_the_decisions_but_no_speeches():
     assert (
         read(summary_paper(awkward(), "草稿"))
         == """\
@@ -245,7 +245,7 @@ def test_upper_platform_text_is_complete_without_repetition():
     ]
 
 
-def test_the_upper_platform_gets_no_field_that_is_empty():
+def test_platform_fields_omit_empty_values():
     assert (
         " ".join(platform_fields(varied(**BRIEF, ends_at=None, figures={"expected": None, "present": 0})))
         == "会议类型 会议名称 开始时间 地点 主持人 记录人 实到人数 列席人员"

@@ -56,7 +56,7 @@ def test_title_headings_text_and_names_have_their_fonts_and_indents(minutes):
     assert (title.alignment, below.text) == (CENTER, "")
 
 
-def test_without_a_seal_the_date_begins_two_characters_right_of_the_author():
+def test_unsealed_paper_indents_the_date_two_characters_more_than_the_author():
     """§7.3.5.2, for an author longer than the date and for a shorter one"""
     for author, indents in (("中共西樵镇东一经济社支部委员会", [11, 13]), ("东一支部", [16.7, 18.7])):
         paper = WordFile()

@@ -54,7 +54,7 @@ def test_each_election_and_each_vote_on_a_person_has_its_ballot():
         ("甲乙丙丁戊己庚", "选举", "选　　票", 1),
     ],
 )
-def test_typed_ballot_gets_its_title_and_copies_per_sheet_from_its_content(names, subject, title, copies):
+def test_title_and_copies_per_sheet_of_a_typed_ballot_depend_on_its_content(names, subject, title, copies):
     paper = typed_ballot("东一", date(2026, 7, 1), [*names], subject=subject, seats=None)
     assert (paper.title, paper.copies, subject in read(paper)) == (title, copies, True)
 
@@ -130,7 +130,7 @@ Signed(author='样例镇样例村第一党支部委员会', day='年月日')"""
     )
 
 
-def test_resolution_and_request_are_worded_for_each_kind_of_probation_decision(context):
+def test_resolution_and_request_papers_have_wording_for_each_probation_decision(context):
     record = varied(vote={"person_name": "麦某"})
     for key, decision, title, enclosure in (
         (CONFIRMATION, "同意麦某同志转为中共正式党员，", "关于麦某同志转为中共正式党员的请示", "转正申请"),

@@ -145,7 +145,7 @@ def test_already_entered_vote_or_reworded_task_is_not_proposed_again(meeting):
         ("罗耀祥负责买", "罗耀祥", False),
     ],
 )
-def test_existing_task_is_matched_by_owner_and_over_a_third_of_its_words(meeting, text, owner, is_same):
+def test_task_is_not_proposed_if_its_owner_already_has_a_similar_task(meeting, text, owner, is_same):
     give_task(meeting, None, Task(text=text, owner_name=owner))
     assert bool(shown(TASK)) is not is_same
 

@@ -32,7 +32,7 @@ def test_当选_contradicts_an_election_that_the_person_lost(text, winners, is_c
     assert contradictions(text, election(*winners)) == [text] * is_contradicted
 
 
-def test_winner_of_a_second_ballot_does_not_contradict_the_first():
+def test_text_naming_the_winners_of_two_ballots_gives_no_contradiction():
     assert contradictions("甲某、乙某当选", election("甲某"), election("乙某")) == []
 
 

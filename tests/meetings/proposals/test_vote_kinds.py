@@ -29,7 +29,7 @@ def test_vote_kind_needing_more_details_opens_its_prefilled_form(visitor, in_db)
     assert stored(in_db) == ([("voting.admission", "张青", "发展张青", 8)], "永久")
 
 
-def test_proposed_vote_is_refused_with_written_opinions_or_an_unsuitable_kind(visitor, in_db):
+def test_one_click_vote_entry_is_refused_for_written_opinions_or_a_wrong_vote_kind(visitor, in_db):
     feng = answered(begun(visitor, BY_STEPS + "\n另有一份书面意见。"))
     assert "请核对有没有会前的书面意见" in feng.press("记为预备党员转正").page
     assert "不能作这种表决" in feng.open("/meetings/1/minutes").press("记为", decision="voting.committee").page

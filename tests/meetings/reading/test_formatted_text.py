@@ -57,7 +57,7 @@ def test_typed_text_is_never_mistaken_for_markup(typed):
     assert without_marks(typed) == typed
 
 
-def test_the_depth_in_a_list_counts_from_its_outermost_item():
+def test_list_indentation_is_relative_to_the_outermost_item():
     lines = ["1、 甲", "（2） 乙", "③ 丙", "100) 丁"]
     (entries,) = blocks_of("　　" + "\n　".join(lines))
     assert entries.text == "　" + "\n".join(lines)

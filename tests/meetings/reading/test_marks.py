@@ -25,7 +25,7 @@ def test_all_absentees_in_the_example_minutes_are_detected():
     assert missed == {}
 
 
-def test_chair_and_recorder_of_usual_minutes_are_offered():
+def test_chair_and_recorder_are_detected_in_the_example_minutes():
     missed = [
         (name, person)
         for name, sentences, line in expected("会")
@@ -47,7 +47,7 @@ def test_chair_and_recorder_of_usual_minutes_are_offered():
         ("13月2日，3.5万，1.5米，12月30日前", []),
     ],
 )
-def test_days_are_read_with_their_hours_and_yearless_ones_lie_in_the_past(text, days):
+def test_dates_are_parsed_with_their_times_and_default_to_the_past_without_a_year(text, days):
     assert [(str(mark.day), mark.starts, mark.ends) for mark in marks.days_in(marks.sentences_in(text), HELD)] == days
 
 

@@ -108,7 +108,7 @@ def test_void_record_cannot_be_corrected_and_is_not_listed_as_a_sibling(start):
     assert sibling_records(loaded(2)) == []
 
 
-def test_a_record_that_moves_to_another_kind_keeps_its_typed_number(context):
+def test_record_keeps_its_typed_number_when_its_kind_is_changed(context):
     meeting = finalised("东一")
     reopen(meeting, "类别写错")
     correct(meeting, kinds=kinds_of("party_day"), number=1)
@@ -128,7 +128,7 @@ def test_changing_the_kind_back_and_forth_does_not_duplicate_the_follow_up_item(
     assert len(started("东一", day=ago(1)).sitting.items) == 1
 
 
-def test_record_is_refused_if_the_event_is_cancelled_or_the_unit_already_has_one(person):
+def test_record_cannot_be_started_for_a_cancelled_or_already_recorded_event(person):
     event, feng = published("东一"), person("feng")
     (own,), (other,) = start_record(outlined(), event=event, by=feng), start_record(outlined("东二"), event=event)
     assert (own.recorder_id, own.created_by_name) == (feng.member_id, "冯月好")

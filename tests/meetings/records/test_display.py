@@ -65,7 +65,7 @@ def test_record_without_kinds_still_gets_one_sheet():
     assert varied(kinds=[]).sheet_kinds == [("", "样例样例")]
 
 
-def test_subjects_leave_a_single_topic_unnumbered_and_name_each_vote_once():
+def test_record_subjects_have_no_numbering_for_one_topic_and_no_duplicate_votes():
     content = example_record("党课").content | {"tasks": []}
     item, vote = content["agenda"][0], content["votes"][0]
     assert Record(content | {"agenda": [item], "votes": []}).subjects == [item["title"]]

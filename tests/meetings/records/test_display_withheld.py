@@ -55,7 +55,9 @@ def voted_on():
         (lambda: followed_up(is_criticism=False), [CAME_OF_IT], ["feng", "liang"]),
     ],
 )
-def test_only_the_branch_reads_criticism_on_page_version_print_and_word_file(visitor, in_db, make, said, readers):
+def test_outsider_sees_no_criticism_in_the_record_page_version_printout_or_word_file(
+    visitor, in_db, make, said, readers
+):
     """feng is the recorder of the branch, liang the reviewer of its village."""
     key = in_db(lambda: confirm(make()).meeting_id)
     for login in ("feng", "liang"):

@@ -72,7 +72,9 @@ def test_deleted_criticism_stays_restricted_after_the_record_is_unrestricted(vis
 
 
 @pytest.mark.parametrize(("closed_text", "is_shown"), [("一句批评。", True), ("一句批评。先修屋顶。", False)])
-def test_outsiders_see_an_old_unrestricted_item_unless_the_criticism_changed_too(visitor, in_db, closed_text, is_shown):
+def test_outsiders_see_the_old_text_of_an_unrestricted_item_only_if_no_criticism_changed(
+    visitor, in_db, closed_text, is_shown
+):
     with in_db:
         meeting = ready("东一", headings=["互评"])
         closed_item, open_item = meeting.sitting.items
@@ -91,7 +93,7 @@ def test_ordinary_correction_stays_visible_to_outsiders(visitor):
     assert "党建办可以查看" not in page
 
 
-def test_file_deleted_by_a_correction_is_restricted_and_the_other_stays_readable(visitor):
+def test_only_the_file_deleted_by_a_correction_is_restricted_in_the_earlier_version(visitor):
     pages = [(BytesIO(photograph(colour)), name) for colour, name in (("red", "拍错的.jpg"), ("blue", "对的.jpg"))]
     feng = reopened(visitor, "", file=pages)
     feng.visitor.post(f"{RECORD}/files/1/removal", status=303)

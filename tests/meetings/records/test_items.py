@@ -29,7 +29,7 @@ def test_criticism_is_detected_by_keywords(values, is_criticism):
     assert bool(criticism_in(AgendaItem(**empty | values))) is is_criticism
 
 
-def test_a_run_of_saves_by_one_person_is_logged_once(start, person):
+def test_consecutive_saves_by_one_person_are_logged_once(start, person):
     meeting, feng, wen, begun = start("东一", headings=["学习"]), person("feng"), person("wen"), now()
     item = add_item(meeting, "修路", by=feng, at=begun)
     for by, minutes, text in ((feng, 1, "甲"), (feng, 31, "乙"), (feng, 62, "丙"), (wen, 63, "丁"), (feng, 64, "丁")):
@@ -60,7 +60,7 @@ def test_only_item_function_ignores_the_item_that_follows_up_tasks(start):
     assert (len(meeting.sitting.items), only_item(meeting).title) == (2, "学习")
 
 
-def test_task_reports_who_owned_it_on_a_given_day():
+def test_task_returns_its_owner_as_of_a_given_day():
     task = Task(text="何大量路", owner_name="何三", owners_before=[("2026-06-01", "何大"), ("2026-07-01", "何二")])
     assert task.text_with_owner(task.first_owner) == "何大量路"
     assert [task.owner_on(date(2026, *day)) for day in ((5, 31), (6, 1), (7, 1))] == ["何大", "何二", "何三"]

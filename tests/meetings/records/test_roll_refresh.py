@@ -43,7 +43,7 @@ def grade_all(meeting):
     return committed(meeting)
 
 
-def test_corrected_names_reach_chair_lecturer_votes_grades_and_tasks(context):
+def test_roll_refresh_updates_corrected_names_throughout_the_record(context):
     enrol("郭美玲子", short="东一")
     meeting = grade_all(made_ready(started(), chair="郭美玲", absent=0))
     meeting.sitting.items[-1].presenter = meeting.recorder_name = "郭美玲"
@@ -63,7 +63,7 @@ def test_corrected_names_reach_chair_lecturer_votes_grades_and_tasks(context):
     assert "当选 2 人（郭梅玲、郭美玲子）" in content
 
 
-def test_corrected_name_reaches_the_task_of_a_member_outside_the_committee(context):
+def test_roll_refresh_corrects_the_name_of_a_task_owner_outside_the_committee(context):
     meeting = started(kinds=("committee_meeting",))
     give_task(meeting, None, Task(text="张榜", owner_name="镇里小陈、黄国权、罗耀祥"))
     member("黄国权").name = "黄国泉"
@@ -85,7 +85,7 @@ def test_refresh_links_a_typed_name_once_the_register_is_corrected_to_match(cont
     assert [meeting.chair_id] == [owner.member_id for owner in meeting.tasks[0].owners] == [member("黄国泉").id]
 
 
-def test_talk_announces_name_changes_only_for_its_participants(context):
+def test_pending_roll_changes_of_a_talk_list_only_renamed_participants(context):
     meeting = mark(started(kinds=("talk",)))
     for line in meeting.attendance:
         line.presence = line.presence if line.name == "黄国权" else None

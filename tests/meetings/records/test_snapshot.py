@@ -102,7 +102,7 @@ def test_differences_include_item_order_followed_up_tasks_and_captions():
     )
 
 
-def test_a_version_of_the_first_layout_still_verifies_and_reads(context):
+def test_version_with_the_first_layout_can_still_be_verified_and_read(context):
     """The first layout has no `checked`, and knows files only by name and digest."""
     meeting = finalised("东一")
     content = json.loads(meeting.versions[-1].content)

@@ -58,5 +58,5 @@ def test_long_text_is_split_into_overlapping_index_rows():
     ],
     ids=["whole", "cut", "as it was written", "touching", "one inside the other", "at most three"],
 )
-def test_an_excerpt_shows_the_first_hit_of_each_term_in_its_surroundings(text, words, expected):
+def test_excerpt_shows_the_first_hit_of_each_term_with_surrounding_text(text, words, expected):
     assert [marked(pieces) for pieces in excerpts(text, terms_of(words))] == expected

@@ -36,7 +36,7 @@ def test_a_search_has_at_most_sixty_characters_and_eight_words(visitor):
         assert sentence in visitor("feng").open(address(words=longest + more), status=422)
 
 
-def test_the_filters_of_the_list_narrow_what_is_found(visitor, in_db):
+def test_record_list_filters_narrow_the_search_results(visitor, in_db):
     with in_db:
         written(final("东一", date(2025, 5, 8)), "学习")
         written(final("西一", date(2024, 5, 8), state=MeetingState.VOID), "学习")
@@ -50,7 +50,7 @@ def test_global_search_lists_minutes_after_title_matches(visitor, begin):
     assert re.search("反映一件事.*十一月党员大会", visitor("feng").open("/find?words=路灯").words)
 
 
-def test_search_links_notes_to_their_task_and_scattered_words_to_the_record_list(visitor, in_db):
+def test_search_hit_in_a_progress_note_links_to_its_task(visitor, in_db):
     with in_db:
         note_progress(
             give_task(started(title="青石板"), None, Task(text="把路量好", owner_name="何某")),

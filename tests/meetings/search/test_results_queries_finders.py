@@ -70,7 +70,9 @@ def test_search_visibility_depends_on_whether_a_record_is_draft_final_or_void(st
     ("unit", "is_final", "of_the_branch"),
     [("第一小组", False, {"feng", "mai"}), ("东一", True, {"feng", "mai", "wen", "hebo"}), ("东二", False, {"mai"})],
 )
-def test_criticism_is_found_by_office_chair_and_branch_alone(start, person, unit, is_final, of_the_branch):
+def test_search_finds_criticism_only_for_the_office_the_chair_and_the_branch(
+    start, person, unit, is_final, of_the_branch
+):
     meeting = start(unit)
     meeting.chair_id = member("麦小苗").id
     (item,) = written(meeting, "青石板", is_criticism=True)
@@ -84,7 +86,7 @@ def test_criticism_is_found_by_office_chair_and_branch_alone(start, person, unit
 
 
 @pytest.mark.both_engines
-def test_unreadable_passages_change_neither_the_count_nor_the_pages(context, person):
+def test_passages_hidden_from_the_user_do_not_affect_search_pagination(context, person):
     here = started("东一")
     written(here, *["修路"] * HITS_PER_PAGE)
     written(started("西一"), "修路")
@@ -95,7 +97,7 @@ def test_unreadable_passages_change_neither_the_count_nor_the_pages(context, per
 
 
 @pytest.mark.both_engines
-def test_joint_sitting_gives_one_hit_in_the_readers_own_record(context, person):
+def test_search_gives_only_one_hit_for_the_shared_text_of_a_joint_sitting(context, person):
     first, second = start_record(outlined("东一", "东二"))
     db.session.commit()
     written(first, "青石板")
@@ -112,7 +114,7 @@ def test_joint_sitting_gives_one_hit_in_the_readers_own_record(context, person):
 
 
 @pytest.mark.both_engines
-def test_the_office_finds_a_date_in_any_year_and_in_titles(start, person):
+def test_search_by_date_matches_meeting_dates_in_any_year_and_titles(start, person):
     days = {
         "甲会": date(2025, 3, 5),
         "乙会": date(2024, 3, 5),

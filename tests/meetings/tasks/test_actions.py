@@ -182,7 +182,7 @@ def test_a_task_is_corrected_as_long_as_its_record_is_open(visitor, in_db, begin
     assert "期限不能早于" in feng.fill_in(address, status=422, due_on="2020-1-1")
 
 
-def test_a_task_is_withdrawn_unless_a_later_meeting_has_followed_it_up(visitor, in_db, begin):
+def test_task_can_be_withdrawn_unless_a_later_meeting_has_followed_it_up(visitor, in_db, begin):
     feng, record = visitor("feng"), begin("东一")
     task = in_db(lambda: give_task(loaded(record), None, Task(text="量路", owner_name="何炳坤")).id)
     begin("东一", day=ago(1))

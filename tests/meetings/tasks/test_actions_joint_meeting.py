@@ -26,7 +26,7 @@ def test_joint_meeting_task_can_be_assigned_to_a_cadre_of_another_branch(visitor
     assert in_db(lambda: owner_ids(one(Task)) == {member(name).id for name in ("陈立民", "周小敏", "何炳坤")})
 
 
-def test_outside_owner_is_not_linked_if_ambiguous_restricted_or_not_a_joint_meeting(context):
+def test_ambiguous_or_ineligible_task_owner_from_another_branch_is_not_linked(context):
     assert not owner_ids(task_given("东一", owner="陈立民"))
     meeting = started("樵东村", kinds=JOINT, headings=["批评"])
     meeting.sitting.items[-1].is_criticism = True

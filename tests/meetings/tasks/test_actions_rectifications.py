@@ -82,7 +82,7 @@ def test_task_form_mentions_restricted_access_only_for_a_criticism_item(visitor,
     assert ["只给本支部" in feng.open(address + query) for query in ("?item=1", "")] == [True, False]
 
 
-def test_every_form_of_a_task_says_who_reads_it(visitor, hold):
+def test_every_task_form_says_who_can_read_the_task(visitor, hold):
     """The form at the foot of a record knows of no item, and an item may become criticism while the page is open."""
     key, feng = (
         hold(found_wanting, is_criticism=True, kinds=("members_meeting",), headings=["甲", "乙"]),
@@ -94,7 +94,7 @@ def test_every_form_of_a_task_says_who_reads_it(visitor, hold):
     assert "看得到查出的问题" in feng.open("/tasks/1/owner")
 
 
-def test_only_readers_of_the_criticism_are_offered_to_reassign_its_task(visitor, hold):
+def test_reassigning_a_criticism_task_is_offered_only_to_readers_of_the_criticism(visitor, hold):
     hold(found_wanting, is_criticism=True)
     assert ["变更责任人" in visitor(login).open("/tasks/1") for login in ("feng", "liang")] == [True, False]
 
@@ -108,7 +108,7 @@ def test_rectification_list_of_a_record_is_printed_and_withholds_only_criticism(
             assert words in text
 
 
-def test_yearly_rectification_list_has_each_problem_except_from_void_records(visitor, in_db):
+def test_yearly_rectification_list_omits_problems_from_void_records(visitor, in_db):
     year = today().year - 2
     with in_db:
         found_wanting(day=date(year - 1, 12, 31))

@@ -195,7 +195,7 @@ def test_uploaded_template_is_inactive_until_the_clerk_activates_it(visitor, hol
     ]
 
 
-def test_the_version_that_was_put_in_use_last_replaces_earlier_ones(visitor, in_db):
+def test_last_activated_template_version_replaces_earlier_ones(visitor, in_db):
     with in_db:
         for _ in range(2):
             template_added(is_used=True)
@@ -298,7 +298,7 @@ def test_final_record_keeps_its_template_until_reopened(visitor, hold, in_db):
     assert "新表样" not in record_words(visitor, key, "?form=plain")
 
 
-def test_templates_get_no_criticism_for_outsiders_or_for_the_summary(visitor, hold):
+def test_templates_omit_criticism_for_outsiders_and_in_the_summary_paper(visitor, hold):
     key = hold(criticised)
     loop = "表样：{% for 项 in 议程 %}{{ 项.发言 }}{{ 项.决议 }}{% endfor %}"
     for document in DocumentKind:
@@ -316,6 +316,6 @@ def test_lost_template_file_is_reported_and_the_plain_form_still_works(visitor, 
     assert "主持人（签字）" in record_words(visitor, key, "?form=plain")
 
 
-def test_a_template_that_can_no_longer_be_filled_is_not_put_in_use(visitor, hold):
+def test_template_with_an_unknown_field_cannot_be_activated(visitor, hold):
     key = hold(template_added, "{{ 以前的字段 }}")
     assert "以前的字段" in visitor("zhou").post(f"/meetings/templates/versions/{key}/use", status=409)

@@ -42,7 +42,7 @@ SPELLINGS = {
 
 
 @pytest.mark.parametrize(("shown", "lines"), SPELLINGS.items())
-def test_a_line_of_the_tally_sheet_is_read(shown, lines):
+def test_parse_candidate_reads_a_line_of_the_tally_sheet(shown, lines):
     assert {line: str(parse_candidate(line)) for line in lines} == dict.fromkeys(lines, shown)
 
 

@@ -38,7 +38,7 @@ def test_confirmation_vote_preselects_the_sole_probationer_and_warns_if_early(vi
     assert "登记转正" not in visitor("mai").open("/meetings/1"), "it is the branch's to do"
 
 
-def test_vote_form_reveals_nothing_about_a_member_it_does_not_offer(feng, in_db):
+def test_vote_form_gives_no_probation_warning_for_a_member_who_is_not_selectable(feng, in_db):
     with in_db:
         still_on_probation()
         mai, he, li = (line_of(loaded(1), name) for name in ("麦小苗", "何炳坤", "李丽华"))

@@ -24,7 +24,7 @@ def saved(meeting, **tallies):
     return committed(meeting)
 
 
-def test_missing_grades_and_over_a_third_excellent_are_pointed_out(meeting):
+def test_review_warns_of_missing_grades_and_too_many_excellent_grades(meeting):
     """A8: 优秀 generally at most 1/3 of the full members, fractions of a person dropped."""
     rule_changed(EXCELLENT_SHARE, "1/2", today())
     assert list(review_doubts(meeting)) == ["民主评议还没有登记测评票数和评定等次。"]

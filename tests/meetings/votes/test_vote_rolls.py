@@ -58,7 +58,7 @@ def test_voting_roll_depends_on_the_rule_and_the_time_of_the_vote():
         (line(1, PROBATIONARY, None), "village_members", "还有 1 人没有登记到会情况（党员1）"),
     ],
 )
-def test_voters_must_be_marked_and_partial_attendance_requires_a_vote_time(who, decision, words):
+def test_vote_requires_attendance_marks_and_a_time_if_a_voter_came_late_or_left_early(who, decision, words):
     refused = field_refusal(voting_roll_requiring_time, [line(2), who], RULES[decision], None)
     assert words in refused if words else not refused
 
@@ -76,7 +76,7 @@ def test_voters_must_be_marked_and_partial_attendance_requires_a_vote_time(who, 
         ([line(1, left_minute=1200), ABSENTEE], "resolution", True),
     ],
 )
-def test_only_attendance_changes_relevant_to_the_rule_are_detected(lines, decision, has_changed):
+def test_vote_detects_only_attendance_changes_that_matter_under_its_rule(lines, decision, has_changed):
     rule = RULES[decision]
     roll = voting_roll([line(1), line(2, PROBATIONARY), ABSENTEE], rule, 1200)
     vote = Vote(rule=DecisionRule("", "", rule.lines, date.min, "").as_json(), roll=roll.as_json(), minute=1200)

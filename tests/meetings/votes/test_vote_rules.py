@@ -55,7 +55,7 @@ def test_each_decision_has_the_default_rule_of_its_cited_source():
         ),
     ],
 )
-def test_a_rule_is_stored_in_one_order_and_spelling(typed, stored):
+def test_voting_rule_is_stored_with_normalised_order_and_spelling(typed, stored):
     assert VotingRuleKind().parse(typed) == stored.splitlines()
 
 

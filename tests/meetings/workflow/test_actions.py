@@ -54,7 +54,7 @@ def test_recorder_cannot_confirm_on_behalf_of_a_deceased_chair(context):
     confirm(meeting, Confirmation.DELEGATE, why_chair_cannot="已去世", by=secretary)
 
 
-def test_finalising_counts_the_people_and_freezes_what_is_written(context):
+def test_finalising_freezes_the_attendance_figures_and_the_content(context):
     meeting = ready("东一", absent=2)
     first, *_, last = (line for line in meeting.attendance if line.is_expected)
     first.arrived_minute, first.left_minute = 0, 1230
@@ -70,7 +70,7 @@ def test_finalising_counts_the_people_and_freezes_what_is_written(context):
     assert (content["chair"]["name"], content["recorder"]["name"], content["number"]) == ("温家兴", "冯月好", None)
 
 
-def test_each_step_is_logged_and_outdates_open_forms(context):
+def test_each_state_change_is_logged_and_increments_the_record_version(context):
     meeting = ready("东一", title="甲")
     meeting.return_note, version = "改", meeting.version
     frozen = confirm(meeting, Confirmation.PAPER, signed_on=meeting.day)

@@ -89,7 +89,7 @@ def test_final_paper_names_the_members_left_out_of_the_election(election):
 @pytest.mark.parametrize(
     ("since", "consent_on"), [(DAY, None), (DAY, date(2026, 12, 22)), ("2026-12-22", date(2026, 12, 1))]
 )
-def test_member_cannot_be_left_out_without_a_reason_approved_by_the_meeting_day(election, in_db, since, consent_on):
+def test_leaving_a_member_out_of_the_quorum_requires_approval_by_the_meeting_day(election, in_db, since, consent_on):
     ground = {"left_out_class": LeftOutClass.LONG_AWAY, "left_out_scope": LeftOutScope.ELECTION}
     member_id = in_db(
         lambda: enter(member("黄国权"), FactKind.LEFT_OUT, since, consent_on=consent_on, **ground).member_id

@@ -31,7 +31,7 @@ def test_each_missing_part_is_named_with_its_section(start):
     assert missing(meeting) == "recorder:记录人还没有确认。 attendance:尚未登记出席。"
 
 
-def test_only_brief_records_among_external_ones_need_attendance_figures():
+def test_brief_record_needs_attendance_figures_but_a_platform_record_does_not():
     for figure in ("expected", "present"):
         assert missing(Meeting(source=Source.BRIEF, **{figure: 2})) == "entry:还没有填写应到、实到人数。"
     for elsewhere in (Meeting(source=Source.BRIEF, expected=2, present=0), Meeting(source=Source.PLATFORM)):
@@ -110,7 +110,7 @@ def test_hints_flag_an_absent_chair_low_attendance_and_a_wrong_vote_time(start):
     assert late_entry_text(meeting) == ""
 
 
-def test_a_record_is_late_when_more_than_three_working_days_went_by(context):
+def test_record_is_late_more_than_three_working_days_after_the_meeting(context):
     tuesday = date(2026, 6, 2)
     assert [is_late(tuesday, date(2026, 6, day)) for day in (5, 7, 8)] == [False, False, True]
     assert not is_late(date(2026, 9, 30), date(2026, 10, 7)), "国庆节"

@@ -83,7 +83,7 @@ def branch_with_a_year():
 BOOK_EXPORTED = f"林素芬导出了 改了名的支部 {YEAR}年的支部工作手册，3 份记录"
 
 
-def test_the_book_shows_the_branch_as_it_was_at_the_end_of_its_year(visitor, in_db):
+def test_yearbook_shows_the_branch_as_it_was_at_the_end_of_the_year(visitor, in_db):
     key, lin = in_db(branch_with_a_year), visitor("lin")
     address = f"/meetings/books/{key}"
     answer = lin.client.get(f"{address}/book.xlsx?year={YEAR}")
@@ -161,7 +161,7 @@ YEAR-10-08|买灯||何某||未办结"""
     assert in_db(lambda: logged("access.")) == [BOOK_EXPORTED]
 
 
-def test_the_printed_book_has_the_lists_and_then_each_final_record(visitor, in_db):
+def test_printed_yearbook_has_the_lists_followed_by_each_final_record(visitor, in_db):
     address, lin = f"/meetings/books/{in_db(branch_with_a_year)}", visitor("lin")
     assert "有 4 份会议记录，其中 3 份已定稿" in lin.open(f"{address}?year={YEAR}")
     page = lin.open(f"{address}/book?year={YEAR}")
@@ -230,7 +230,7 @@ def with_criticism():
     return meeting
 
 
-def test_criticism_is_in_no_book_even_for_the_office(visitor, in_db):
+def test_yearbook_omits_criticism_even_for_the_office(visitor, in_db):
     address = f"/meetings/books/{in_db(lambda: with_criticism().unit_id)}/book"
     workbook = sheets_in(visitor("lin").client.get(f"{address}.xlsx?year={YEAR}"), YEAR)
     assert "表决：" not in workbook

@@ -73,7 +73,7 @@ def test_yearbook_must_be_resubmitted_if_a_record_was_finalised_during_its_build
     assert "以后又有记录定稿或作废，请再报送一次" in page
 
 
-def test_voiding_a_record_of_the_submitted_book_asks_for_another_submission(context):
+def test_yearbook_must_be_resubmitted_after_one_of_its_records_is_voided(context):
     def submit(name):
         submit_yearbook(unit(name), YEAR, b"book", by=account("lin"), at=now())
 
@@ -106,7 +106,7 @@ def test_village_sees_missing_yearbooks_in_unit_order(visitor, in_db):
     assert ">东一" not in liang.open(f"/meetings/books/{village}/missing?year={YEAR}")
 
 
-def test_missing_yearbook_depends_only_on_that_years_records_and_submissions(person):
+def test_list_of_missing_yearbooks_ignores_records_and_submissions_of_other_years(person):
     def missing():
         asked = [each.short_name for each in db.session.scalars(branches_to_remind([village.path], YEAR))]
         return asked, {each.unit.short_name: each.state_text[-2:] for each in missing_yearbooks(village, YEAR)}

@@ -126,7 +126,7 @@ def test_life_meeting_counts_for_its_stated_year_and_other_kinds_by_date(context
     assert [(line.name, sum(line.months)) for line in kind_lines(stated, today()) if line.held] == [("组织生活会", 0)]
 
 
-def test_the_book_files_a_life_meeting_in_the_year_in_which_it_counts(context):
+def test_yearbook_lists_a_life_meeting_under_the_year_it_counts_for(context):
     village_with("新一")
     for title, year, kinds in (
         ("上年", YEAR, ["life_meeting"]),

@@ -92,7 +92,7 @@ def test_building_a_yearbook_does_not_block_other_writers(visitor, in_db, monkey
     assert saves == [1, 1]
 
 
-def test_yearbook_names_the_branchs_start_date_to_explain_missing_duties(visitor, in_db):
+def test_yearbook_explains_missing_duties_with_the_date_the_branch_was_enabled(visitor, in_db):
     with in_db:
         unit("东一").enabled_on = date(YEAR, 12, 27)
     feng = visitor("feng")
@@ -111,7 +111,7 @@ def test_committee_meeting_without_a_quorum_is_named_but_not_counted(context):
     assert "另有支委会 1 次到会人数不够" in read(*yearbook_papers(Yearbook(unit("东一"), YEAR, today()), ""))
 
 
-def test_book_has_the_totals_of_the_review_without_names(context):
+def test_yearbook_has_the_grade_totals_of_the_member_review_without_names(context):
     meeting = final("东一", date(YEAR, 12, 8), "member_review")
     for position, (name, grade) in enumerate((("何炳坤", Grade.EXCELLENT), ("李丽华", Grade.QUALIFIED))):
         db.session.add(
