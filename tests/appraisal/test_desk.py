@@ -56,7 +56,7 @@ def set_day(monkeypatch):
 
 
 class TestAJudge:
-    def test_judges_desk_links_to_owed_sheets_and_shows_why_one_was_returned(self, in_db, desk_of):
+    def test_judge_desk_links_to_unsubmitted_sheets_and_shows_why_one_was_returned(self, in_db, desk_of):
         with in_db:
             round_, (first, second, _) = scoring()
             reopen_sheet(submitted(round_, first, "judge-b"), "第3项看错了", **office())
@@ -79,7 +79,7 @@ class TestAJudge:
         assert "暂无待办" in desk_of("judge-c")
         assert "9 张评分表未提交" in desk_of("lin")
 
-    def test_judges_desk_shows_the_next_site_visit(self, in_db, desk_of):
+    def test_judge_desk_shows_the_next_site_visit(self, in_db, desk_of):
         visit = soon(20)
         in_db(lambda: day_planned(*scoring(), visit, invitees=[]))
         assert re.search(f"{short_day(visit)}实地评分.*镇政府门口集合", desk_of("judge-b").words)
@@ -121,7 +121,7 @@ def test_application_is_on_the_desk_of_the_level_that_must_act_next(in_db, visit
 class TestTheUnitOfAStation:
     """东一 (feng), and its village (wen); 西一 lies elsewhere (jie)."""
 
-    def test_units_desk_invites_applications_until_one_is_submitted(self, in_db, desk_of):
+    def test_unit_desk_invites_applications_until_one_is_submitted(self, in_db, desk_of):
         with in_db:  # one of the two places of 东一 takes part already
             round_ = opened()
             known = next(each for each in places_to_enter(round_) if each.unit.short_name == "东一")
@@ -137,7 +137,7 @@ class TestTheUnitOfAStation:
         in_db(lambda: opened(title="下一轮"))
         assert "2 个站点可以申报" in desk_of("feng"), "an earlier round does not count"
 
-    def test_units_desk_shows_its_star_during_the_notice_period(self, in_db, desk_of, set_day):
+    def test_unit_desk_announces_the_star_notice_during_the_notice_period(self, in_db, desk_of, set_day):
         last = in_db(lambda: last_objection_day(announced()[0].id))
         for login in ("feng", "wen", "jie"):
             assert "星级正在公示</b> <small>2026年星级评定。有异议的在" in desk_of(login)
@@ -157,7 +157,7 @@ class TestTheUnitOfAStation:
         assert "星级正在公示" not in desk_of("feng")
         assert "公示期满" not in desk_of("lin")
 
-    def test_participating_units_desk_shows_a_signed_list_for_two_weeks(self, context):
+    def test_desk_of_a_participating_unit_shows_a_signed_list_for_two_weeks(self, context):
         round_, (first, *_) = closed()
         round_.signed_on, round_.signed_by_name = today(), "林素芬"
 
@@ -171,7 +171,7 @@ class TestTheUnitOfAStation:
         assert news(0) == []
 
     @pytest.mark.both_engines
-    def test_units_desk_shows_rectifications_and_changes_of_its_star(self, in_db, visitor, desk_of, set_day):
+    def test_unit_desk_shows_rectifications_and_star_changes(self, in_db, visitor, desk_of, set_day):
         with in_db:
             _, (first, second, third) = concluded()
             change(third, ChangeKind.RECTIFY, deadline=DECIDED + timedelta(days=30))

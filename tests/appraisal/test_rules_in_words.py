@@ -59,7 +59,7 @@ def test_rules_text_describes_each_setting(rules, words, not_words):
     assert [word for word in (*words, *not_words) if word in text] == words
 
 
-def test_rules_text_does_not_mention_unused_places_if_no_star_has_a_quota():
+def test_rules_text_omits_unused_quota_if_no_star_has_a_quota():
     assert "下一级" not in str(rule_sections(RoundRules(STARS[2:]), ""))
 
 

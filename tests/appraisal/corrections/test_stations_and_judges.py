@@ -59,7 +59,7 @@ def test_renamed_places_units_and_judges_are_updated_in_the_round_during_scoring
     assert in_db(lambda: loaded_station(1).unit_name) == "东壹经济社党支部"
 
 
-def test_renaming_a_station_updates_a_visits_route_unless_the_route_was_edited(places, lin, in_db):
+def test_renaming_a_station_updates_the_visit_route_unless_the_route_was_edited(places, lin, in_db):
     with in_db:
         for key in (1, 2):
             day_planned(loaded(1), [loaded_station(key)], soon(key))
@@ -70,7 +70,7 @@ def test_renaming_a_station_updates_a_visits_route_unless_the_route_was_edited(p
     assert [re.search("..服务站", route)[0] for route in routes] == ["新村服务站", "东二服务站"]
 
 
-def test_station_renamed_like_another_gets_both_prefixed_with_their_villages(places, lin, in_db):
+def test_renaming_a_station_to_a_duplicate_name_prefixes_both_with_their_villages(places, lin, in_db):
     edit_place(lin, in_db, places[0], name="西一服务站")
     names = in_db(lambda: [loaded_station(key).name for key in (1, 2, 3)])
     assert names == ["樵东村西一服务站", "东二服务站", "樵西村西一服务站"]
@@ -86,7 +86,9 @@ def test_renaming_a_station_after_scoring_recomputes_results_only_if_the_office_
         assert (bool(why_outdated(results)), "新村服务站" in results.ledger) == (is_outdated, not is_outdated)
 
 
-def test_corrections_after_signing_reach_the_stars_page_but_not_the_signed_papers(places, closed, lin, visitor, in_db):
+def test_corrections_after_signing_change_the_star_overview_but_not_the_signed_papers(
+    places, closed, lin, visitor, in_db
+):
     lin.fill_in(ROUND, SIGNING)
     signed = [paper(lin, name) for name in PAPERS]
     edit_place(lin, in_db, places[0], "西一", name="新村服务站")
@@ -124,7 +126,7 @@ def test_access_to_a_station_changes_only_when_the_office_accepts_its_new_unit(p
     assert re.search("西一服务站的所属单位已由.*西一.*改为.*东一", entry)
 
 
-def test_changing_a_judges_unit_proposes_the_affected_recusals_again(places, lin, visitor, in_db):
+def test_moving_a_judge_to_another_unit_proposes_the_affected_recusals_again(places, lin, visitor, in_db):
     edit_account(visitor, in_db, "judge-a", "西一")
     assert in_db(recusal_states) == {("评委a", 3): "proposed"}
     assert "1 项回避待您认定" in lin.open("/")

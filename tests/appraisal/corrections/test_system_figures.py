@@ -45,7 +45,7 @@ def test_closing_is_refused_if_figures_changed_after_the_page_was_shown(lin):
     assert "又有变动，请看过再办" in lin.submit(page, ADVANCE, status=409)
 
 
-def test_closing_asks_nothing_if_the_records_changed_but_the_figures_did_not(lin):
+def test_closing_needs_no_choice_of_figures_if_only_their_source_records_changed(lin):
     FIGURES["东一"] = (6, 12, ("三月党员大会",))
     assert "figures" not in lin.open(ROUND).form(ADVANCE)["fields"]
 
@@ -58,7 +58,7 @@ def test_scoring_stays_open_if_a_system_figure_is_gone_and_judges_must_mark_it(l
 
 
 @pytest.mark.parametrize(("is_closed", "expected"), [(False, "9/12"), (True, "6/12")])
-def test_accepting_a_stations_new_unit_updates_its_figures_only_during_scoring(lin, in_db, is_closed, expected):
+def test_accepting_the_new_unit_of_a_station_updates_its_figures_only_during_scoring(lin, in_db, is_closed, expected):
     if is_closed:
         lin.fill_in(ROUND, ADVANCE)
     FIGURES["东二"] = (9, 12, ())

@@ -84,7 +84,7 @@ def test_day_page_lists_all_stations_and_each_indicator_once(visitor):
     assert {"done": 0, "token": token(judge)}.items() <= told(page, 1).items(), "before the sheet is begun"
 
 
-def test_day_lists_stations_in_visit_order_and_names_the_round_if_ambiguous(context):
+def test_day_page_lists_stations_in_visit_order_and_names_the_round_if_ambiguous(context):
     scoring("东一", title="另一轮")
     round_, (first, second, third) = at_hand(1, [1, 2, 3])
     filled(round_, second, A, {})
@@ -109,7 +109,7 @@ def test_day_page_is_cacheable_only_for_the_judges_offline_copy(visitor):
     assert headers(visitor(), {CACHE_HEADER: "1"})["Cache-Control"] == "no-store"
 
 
-def test_removed_mark_is_synced_to_the_judges_other_phones(visitor, in_db):
+def test_removal_of_a_mark_is_synced_to_the_other_phones_of_the_judge(visitor, in_db):
     judge = visitor(A)
     send(judge, "2", "A")
     back = send(judge, "2", "", drawn=1)

@@ -35,7 +35,7 @@ def brought(judge, marks, account=None, status=200):
     return judge.fill_in("/sheets/import", status=status, file=(io.BytesIO(json.dumps(content).encode()), "评分.json"))
 
 
-def test_marks_file_begins_the_sheet_and_saves_each_line(app, judge):
+def test_importing_a_marks_file_creates_the_sheet_and_saves_each_mark(app, judge):
     answer = brought(judge, [line(judge, 3, "20"), line(judge, 1, "0.5", reason="门牌缺失")])
     assert answer.html.count("已保存") == 2
     assert saved(app) == {"3": "20", "1": "0.5"}

@@ -136,7 +136,7 @@ class TestTheLedger:
 
 
 class TestTheWorkbook:
-    def test_workbook_gives_the_same_scores_with_missing_sheets_or_indicators(self, context):
+    def test_workbook_formulas_match_the_results_when_sheets_or_indicators_are_missing(self, context):
         round_, stations = scoring()
         first, second, third = stations
         aside, absent, left = round_.judges[2:]
@@ -194,7 +194,7 @@ class TestTheWorkbook:
 
 
 class TestSheetsToSign:
-    def test_station_sheets_document_shows_each_judges_submitted_marks(self, in_db, visitor):
+    def test_station_sheets_document_shows_the_submitted_marks_of_each_judge(self, in_db, visitor):
         in_db(closed)
         printed = downloaded(visitor("zhou"), "/rounds/1/results/stations/1/sheets.docx")
         assert re.findall("评委：评委(.)", printed) == list("abcde")

@@ -32,7 +32,7 @@ def until_a_weekend():
 
 
 class TestTheLastDay:
-    def test_objection_of_the_last_day_can_be_registered_the_next_working_day(self, context):
+    def test_objection_received_on_the_last_day_can_be_registered_the_next_working_day(self, context):
         round_, (first, *_) = announced(days={Stage.NOTICE: until_a_weekend()})
         until = published_notice_end(round_.id)
         monday = next_working_day(until, known_days()).day

@@ -20,7 +20,7 @@ READER, COLLEAGUE = 1, 2
         (None, "", "", "异议人信息已删除", "异议人信息已删除"),
     ],
 )
-def test_objector_name_and_phone_depend_on_the_reader(objector_id, name, phone, for_office, for_others):
+def test_display_of_objector_name_and_phone_depends_on_who_reads_it(objector_id, name, phone, for_office, for_others):
     objection = Objection(objector_id=objector_id, objector_name=name, objector_phone=phone)
     assert objector_text(objection, reader_id=READER, may_keep=True) == for_office
     assert objector_text(objection, reader_id=READER, may_keep=False) == for_others

@@ -48,7 +48,7 @@ def test_objection_to_an_indicator_and_its_answer_appear_on_the_desks(visitor, n
     assert "查过照片，没有活动" in feng.open(STAR)
 
 
-def test_each_indicator_takes_one_open_objection(visitor, notice_up):
+def test_indicator_can_have_only_one_open_objection(visitor, notice_up):
     feng = visitor("feng")
     object_(feng, 3)
     assert "还在等答复" in object_(feng, 3, "还是那件事")
@@ -56,7 +56,7 @@ def test_each_indicator_takes_one_open_objection(visitor, notice_up):
     assert [object_(feng, key).status for key in (1, 0, 99)] == [303, 303, 404]
 
 
-def test_answer_to_an_already_closed_objection_conflicts_and_keeps_the_text(visitor, notice_up):
+def test_answering_a_closed_objection_gives_409_and_keeps_the_typed_text(visitor, notice_up):
     feng = visitor("feng")
     lin = visitor("lin")
     zhou = visitor("zhou")

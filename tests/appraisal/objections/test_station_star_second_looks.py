@@ -23,7 +23,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
 
-def test_upheld_objection_returns_all_sheets_except_the_answerers_own(visitor, notice_up, in_db):
+def test_upheld_objection_reopens_all_sheets_except_that_of_the_judge_who_upheld_it(visitor, notice_up, in_db):
     in_db(lambda: upheld(1, by="judge-a"))
     assert "评分表已退回：东一服务站" in visitor("judge-b").open("/")
     assert "评分表已退回" not in visitor("judge-a").open("/")
@@ -38,7 +38,7 @@ def test_upheld_objection_returns_all_sheets_except_the_answerers_own(visitor, n
     visitor("feng").post("/rounds/1/second-looks/1", status=403)
 
 
-def test_upheld_objection_returns_only_sheets_that_count_at_its_station(context):
+def test_upheld_objection_reopens_only_the_sheets_that_count_for_the_station(context):
     def names(sheets):
         return sorted(sheet.judge.name for sheet in sheets)
 
@@ -56,7 +56,7 @@ def test_upheld_objection_returns_only_sheets_that_count_at_its_station(context)
     assert names(sheet for sheet in returned_sheets(second) if sheet.is_effective) == ["评委b"], "asked once more"
 
 
-def test_dismissing_an_objection_restores_sheets_unless_another_needs_them(context):
+def test_dismissing_an_objection_restores_sheets_unless_another_objection_needs_them(context):
     def submitted_after_dismissing(objection):
         answer_corrected(db.session.scalars(whole_objections().where(Objection.id == objection.id)).one())
         return len(submitted_sheets(1))
@@ -120,7 +120,7 @@ def test_sheet_can_be_returned_for_a_second_objection_after_resubmission(visitor
     assert "请重看“" in judge.open("/")
 
 
-def test_answer_corrected_to_dismissed_cancels_the_second_look(visitor, notice_up, in_db):
+def test_changing_an_answer_to_dismissed_cancels_the_second_look(visitor, notice_up, in_db):
     in_db(lambda: upheld(1))
     in_db(lambda: marked_again("judge-b"))
     judge = visitor("judge-c")

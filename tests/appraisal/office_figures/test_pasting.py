@@ -49,7 +49,7 @@ def test_pasted_numbers_and_percentages_are_converted_to_points(text, indicator,
         ("5%", MALUS, "不填百分数"),
     ],
 )
-def test_a_wrong_cell_is_refused(text, indicator, words):
+def test_pasted_cell_with_an_invalid_value_is_refused(text, indicator, words):
     with pytest.raises(ValueError, match=words):
         points_in(text, indicator)
 
@@ -74,7 +74,7 @@ def test_a_wrong_cell_is_refused(text, indicator, words):
         ("东一\t1\t2\t3\t4", [DAILY], {}),
     ],
 )
-def test_columns_are_proposed_by_header_else_in_order(text, unfilled, targets):
+def test_pasted_columns_are_matched_by_header_or_else_by_position(text, unfilled, targets):
     paste = read_paste(text, STATIONS)
     proposed = proposed_targets(paste.columns, [DAILY, SURVEY, MALUS], unfilled)
     assert ({index: target.key for index, target in proposed.items()}, paste.left_out) == (targets, [])

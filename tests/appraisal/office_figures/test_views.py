@@ -77,7 +77,7 @@ def test_figure_grid_saves_nothing_if_a_cell_is_invalid_and_warns_if_stale(lin, 
     assert in_db(figures) == {(1, 1): 20, (2, 1): 22}
 
 
-def test_a_recused_clerk_enters_nothing_for_that_station(lin, in_db):
+def test_clerk_cannot_enter_figures_for_a_station_from_which_she_is_recused(lin, in_db):
     begin(lin, in_db)
     with in_db:
         loaded(1).judges[0].account_id = db.session.scalar(select(Account.id).filter_by(login="zhou"))
@@ -103,7 +103,7 @@ def test_bonus_and_malus_are_capped_and_match_the_recount(lin, in_db, closed):
     assert recount.first_difference(recount.Ledger(map(json.loads, ledger.splitlines()))) is None
 
 
-def test_bonus_above_the_rounds_cap_reports_the_points_that_count(lin, in_db):
+def test_pasting_a_bonus_above_the_cap_reports_how_many_points_count(lin, in_db):
     begin(lin, in_db, bonus_cap="6")
     assert "东一服务站的加分超过这一轮的上限，只计 6 分" in paste(lin, "站点\t加分\n东一\t10\n东二\t6")
 
@@ -152,7 +152,7 @@ def test_assigning_roles_to_rubric_lines_sets_weights_and_the_bonus_cap(lin, in_
         assert (loaded(1).rules.bonus_cap, loaded(1).rules.malus_cap) == (12, 5)
 
 
-def test_line_parsed_as_a_bonus_can_be_changed_to_one_that_judges_score(lin, in_db):
+def test_bonus_line_can_be_changed_to_an_indicator_scored_by_judges(lin, in_db):
     begin(lin, in_db, role_4="per_judge", most_3="60", role_2="collected")
     with in_db:
         daily, _, former_bonus, *_ = indicators_of(loaded(1))
@@ -169,7 +169,7 @@ def test_a_quota_in_per_cent_is_rounded_down(lin, in_db):
     assert in_db(lambda: [result.computed_star for result in results_of(valid_set(loaded(1)).id)]) == [5, 4, 4]
 
 
-def test_round_rules_mention_office_figures_and_the_rubrics_veto(lin, in_db):
+def test_round_rules_mention_office_figures_and_veto_conditions(lin, in_db):
     begin(lin, in_db, vetoes="弄虚作假")
     words = lin.open(ROUND).words
     assert "“日常考核”占 30 分，由党建办录入；其余各项占 70 分。" in words

@@ -37,7 +37,7 @@ def test_dismissed_judge_stays_in_the_grid_and_the_substitute_skips_scored_stati
         assert (owed["评委f"], owed["评委a"]) == ([2, 3], [1, 2, 3])
 
 
-def test_office_is_told_that_a_dismissed_judge_cannot_take_a_second_look(lin, visitor, in_db):
+def test_station_page_warns_the_office_that_a_dismissed_judge_cannot_take_a_second_look(lin, visitor, in_db):
     with in_db:
         round_, stations = scoring()
         all_submitted(round_, stations, {"东二": ["20"] * 5, "西一": ["10"] * 5})

@@ -75,7 +75,7 @@ class TestAppointing:
         with refused("不能再变"):
             reinstate_judge(judge, "回来", **office())
 
-    def test_judge_of_two_rounds_gives_one_search_result(self, in_db, lin):
+    def test_judge_of_two_rounds_appears_once_in_search_results(self, in_db, lin):
         in_db(lambda: [planned(title=title) for title in ("头一轮", "又一轮")])
         page = lin.open("/find?words=评委b")
         assert re.findall("评委，(.)一轮", page.words) == ["又"]

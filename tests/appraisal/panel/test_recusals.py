@@ -49,7 +49,7 @@ DECISION = "/rounds/1/panel/recusals/1"
     ("own", "concerned"),
     [("/1/3/4/", [1, 2]), ("/1/8/", [3]), ("/1/6/", [4]), ("/1/", []), ("/1/2/", []), ("/1/33/", [])],
 )
-def test_judges_tie_to_a_unit_applies_to_all_stations_of_its_village(own, concerned):
+def test_tie_between_a_judge_and_a_unit_applies_to_all_stations_of_that_village(own, concerned):
     """机关党支部 and 两新组织党支部 stand in no village: they are right below the town."""
     stations = {1: "/1/3/4/", 2: "/1/3/5/", 3: "/1/8/9/", 4: "/1/6/", 5: "/1/"}
     relations = [Relation(own, "组织关系", RecusalKind.OWN_VILLAGE)]
@@ -65,7 +65,7 @@ def recusals():
 
 
 class TestRecusals:
-    def test_recusals_are_derived_from_a_judges_branch_post_and_outreach_team(self, context):
+    def test_recusals_are_derived_from_the_branch_post_and_outreach_team_of_a_judge(self, context):
         round_ = opened()
         entered(round_, "东一", "西一", "樵园社区")
         judge = judge_of(round_, "judge-c")
@@ -164,7 +164,7 @@ class TestADeclaredRecusal:
         assert "本人撤回：站长是表兄" in judge.open(OWN)
         assert "还有 1 项回避没有认定。" in in_db(lambda: blockers(loaded(1)))
 
-    def test_chairs_decision_on_a_declared_recusal_is_final(self, judge, lin):
+    def test_judge_cannot_declare_a_recusal_again_after_the_chair_dismissed_it(self, judge, lin):
         lin.open(OWN, status=404)
         judge.open(DECISION, status=403)
         page = lin.open("/rounds/1/panel")

@@ -40,7 +40,7 @@ class TestAnIndicatorThatDoesNotApply:
         apply_indicator_again(first, item, **office())
         assert compute_results(round_, "登记错了", **office()).digest == valid_set(round_).digest
 
-    def test_indicator_cannot_apply_again_after_closing_if_it_lacks_marks(self, context):
+    def test_indicator_without_marks_cannot_be_made_applicable_again_after_closing(self, context):
         round_, (first, second) = scoring("东一", "东二")
         declare_inapplicable(second, indicator(round_, "2"), "没有台阶", **office())
         submitted(round_, second, "judge-b")

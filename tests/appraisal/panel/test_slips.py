@@ -79,7 +79,7 @@ def test_slip_stops_working_when_the_round_is_stopped(lin, phone, address):
     phone.open(address, status=404)
 
 
-def test_after_signing_a_slip_works_only_while_its_sheet_is_reopened(lin, phone, in_db, visitor):
+def test_slip_works_after_signing_only_while_the_judge_has_a_reopened_sheet(lin, phone, in_db, visitor):
     def send_back(number):
         reopen_sheet(effective_sheet(loaded_station(1), loaded(1).judges[number]), "异议成立", **office())
 
@@ -105,7 +105,7 @@ def test_a_guest_is_appointed_with_a_slip_before_scoring_begins(in_db, lin):
     assert "还没有打开过" in lin.open(SLIPS)
 
 
-def test_namesakes_are_told_apart_by_their_units_and_keep_their_own_slips(in_db, lin, visitor):
+def test_judges_with_the_same_name_in_different_units_get_separate_slips(in_db, lin, visitor):
     in_db(scoring)
     east, west = in_db(lambda: [str(unit(name).id) for name in ("东一", "西一")])
     assert "要写明原因" in lin.fill_in(f"{SLIPS}/new", status=422, name="何佩珊", unit_id=east)

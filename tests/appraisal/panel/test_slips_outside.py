@@ -99,7 +99,7 @@ def bare_errors(monkeypatch):
     monkeypatch.setattr(errors, "render_template", lambda *_, **__: "")  # most of the time of a thousand answers
 
 
-def test_slip_works_on_the_public_server_only_while_the_rule_is_on(outside, guest_slip, lin, judge, in_db):
+def test_slip_works_on_the_public_server_only_while_outside_scoring_is_enabled(outside, guest_slip, lin, judge, in_db):
     page = lin.open(SLIPS)
     assert qr(PUBLIC_URL + guest_slip) in page.document.all("img")[0]["src"]
     assert "先连单位的无线网" not in page
@@ -113,7 +113,7 @@ def test_slip_works_on_the_public_server_only_while_the_rule_is_on(outside, gues
 
 
 @pytest.mark.parametrize("holder", ["stranger", "guest_slip", "own_slip"])
-def test_public_server_returns_404_for_all_routes_but_those_of_slips(outside, holder, request, bare_errors):
+def test_public_server_returns_404_for_all_routes_that_slip_holders_do_not_need(outside, holder, request, bare_errors):
     phone = Visitor(outside) if holder == "stranger" else phone_with(outside, request.getfixturevalue(holder))
     answers = {(endpoint, answer.status_code) for endpoint, _, answer in answers_of_all_routes(outside, phone)}
     assert {(endpoint, status) for endpoint, status in answers if endpoint not in WITH_SLIP and status != 404} == set()
@@ -210,7 +210,7 @@ def test_self_issued_slip_gives_no_access_to_the_judges_other_rounds(app, outsid
         assert f'href="/sheets/{station}"' not in phone.open(path)
 
 
-def test_wrong_codes_are_throttled_and_the_right_one_still_opens(outside, guest_slip):
+def test_wrong_slip_codes_are_throttled_but_the_correct_code_still_works(outside, guest_slip):
     statuses = [outside.test_client().get(f"{guest_slip[:-1]}x").status_code for _ in range(MOST_WRONG_CODES + 1)]
     assert statuses == [404] * MOST_WRONG_CODES + [429]
     phone_with(outside, guest_slip).open(DAY)

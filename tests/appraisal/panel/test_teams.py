@@ -121,7 +121,7 @@ class TestInARound:
             dissolve_teams(round_, **office())
 
 
-def test_the_office_divides_the_panel_on_its_page(lin, visitor, in_db):
+def test_office_can_divide_the_panel_into_teams_on_the_assignment_page(lin, visitor, in_db):
     with in_db:
         round_ = opened()
         appointed(round_, "gu")

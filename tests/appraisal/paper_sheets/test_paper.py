@@ -49,7 +49,7 @@ class TestAPaperEnteredTwice:
         paper = copied(station, B, "lin", {"1": "1.0"})
         assert (paper.is_submitted, current_marks(paper.sheet.id)[1].reason) == (True, "门牌缺失")
 
-    def test_an_indicator_that_one_copy_lacks_is_a_difference(self, station):
+    def test_indicator_missing_from_one_paper_entry_counts_as_a_difference(self, station):
         (copy,) = copied(station, A, "zhou").copies
         for copies in ((copy, PaperEntry()), (PaperEntry(), copy)):
             assert list(disputed_marks([indicator(station.round, "2")], *copies)) == [2]

@@ -79,7 +79,7 @@ class TestTheNumber:
     def test_judge_scanning_the_code_is_redirected_to_their_online_sheet(self, path, visitor):
         assert visitor(A).open(path, status=303).location == "/sheets/1"
 
-    def test_entry_page_is_forbidden_to_users_who_do_not_enter_sheets(self, path, visitor):
+    def test_paper_entry_page_is_forbidden_to_users_who_are_not_typists(self, path, visitor):
         for login in (B, "chen", "ashen", "feng"):
             visitor(login).open(path, status=403)
             visitor(login).post(path, number="1", status=403)

@@ -37,7 +37,7 @@ class TestTheJudge:
             assert [words for words in ("样例甲", "样例乙", "看法差异") if words in page] == shown
         chair.open("/samples/2/drill", status=404)
 
-    def test_judge_sees_reference_marks_only_after_a_try_and_may_retry(self, visitor):
+    def test_judge_sees_reference_marks_only_after_scoring_the_sample(self, visitor):
         judge = visitor(B)
         page = judge.open(TRY)
         assert "看到第 1 项" in page
@@ -60,7 +60,7 @@ class TestTheJudge:
             visitor(login).open(TRY, status=404)
             visitor(login).post(TRY, status=404, **MARKS)
 
-    def test_after_closing_a_judge_can_read_their_try_but_not_retry(self, visitor, in_db):
+    def test_practice_sheet_is_read_only_after_scoring_closes(self, visitor, in_db):
         judge = visitor(A)
         judge.fill_in(TRY, **MARKS | {"m3-entry": "24"})
         assert "再试一次" in judge.open(COMPARISON)
@@ -89,12 +89,12 @@ class TestTheOffice:
         lin.fill_in("/rounds/2/drill", "/rounds/2/samples/copies")
         lin.post("/rounds/2/samples/copies", sample="2", status=409)
 
-    def test_removing_a_sample_deletes_its_tries(self, in_db, lin, visitor):
+    def test_removing_a_sample_deletes_its_practice_sheets(self, in_db, lin, visitor):
         visitor(A).fill_in(TRY, **MARKS)
         lin.fill_in("/samples/1/removal")
         assert in_db(lambda: [count_of(model) for model in (Sample, PracticeSheet, PracticeMark)]) == [1, 0, 0]
 
-    def test_office_sees_anonymous_disagreements_once_three_judges_have_tried(self, lin, visitor):
+    def test_office_sees_anonymous_disagreements_once_three_judges_have_scored_the_sample(self, lin, visitor):
         readings = f"{SAMPLES}/readings"
         for login, entry in ((A, "11"), (B, "24"), ("judge-c", "24")):
             assert "还不到 3 位" in lin.open(readings)

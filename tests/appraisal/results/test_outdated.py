@@ -103,7 +103,7 @@ def test_pages_flag_outdated_results_and_offer_the_office_a_recomputation(in_db,
             assert (TOLD in page, "/results/recalculation" in page) == (True, reader is lin), path
 
 
-def test_outdated_results_during_the_notice_ask_for_an_amendment(in_db, lin):
+def test_round_page_mentions_an_amendment_if_results_become_outdated_during_the_notice(in_db, lin):
     in_db(announced)
     in_db(lambda: make_adjustment(loaded_station(1), **adjustment(), **office()))
     assert "星级有变化的，要发布更正公告。" in lin.open("/rounds/1")

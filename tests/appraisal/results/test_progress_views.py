@@ -71,7 +71,7 @@ class TestProgress:
 
 @pytest.mark.usefixtures("handed_in")
 class TestSendingBack:
-    def test_chair_can_reopen_a_sheet_and_undo_that_only_with_a_reason(self, visitor, in_db):
+    def test_chair_must_give_a_reason_to_reopen_a_sheet_or_undo_the_reopening(self, visitor, in_db):
         path, progress = "/rounds/1/sheets/1/reopening", "/rounds/1/progress"
         visitor("judge-b").open(path, status=403)
         chair = visitor("judge-a")

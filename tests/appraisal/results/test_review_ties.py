@@ -78,7 +78,7 @@ class TestEqualStations:
         decide_star(second, 4, reason="比东一少两次服务", minute="纪要3号", **office())
         assert blockers(round_) == ["还没有登记评审会会议纪要。"]
 
-    def test_tie_is_not_settled_by_a_star_decided_before_it_arose(self, context):
+    def test_earlier_star_decision_does_not_settle_a_new_tie(self, context):
         almost = {**EQUAL, "东二": ["19"] * 5}
         round_, (_, second, _) = decided(almost, rules=replace(ONE_OF_FIVE, ties=()))
         adjusted(second, AdjustmentKind.BONUS, "1")

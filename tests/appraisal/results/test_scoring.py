@@ -44,7 +44,7 @@ class TestTheMeanOfAPanel:
             ([90, 90, 90, 84, 80], 88, ("E", "C")),  # of equal extremes only one goes
         ],
     )
-    def test_mean_needs_three_judges_and_is_trimmed_from_five(self, totals, mean, dropped):
+    def test_mean_needs_three_judges_and_is_trimmed_with_five_or_more(self, totals, mean, dropped):
         assert mean_of(judged(totals), PLAIN) == (mean, dropped)
 
     def test_plain_averaging_drops_no_total(self):

@@ -34,13 +34,13 @@ def test_a_mean_lies_between_the_extremes_and_ignores_the_order_of_judges(totals
 
 
 @given(st.lists(points, min_size=5, max_size=9), points)
-def test_one_outlier_cannot_move_the_mean_outside_the_others_range(totals, wild):
+def test_one_outlier_cannot_move_the_mean_outside_the_range_of_the_other_totals(totals, wild):
     average, _ = mean_of(judged([*totals, wild]), PLAIN)
     assert min(totals) <= average <= max(totals)
 
 
 @given(panels, points)
-def test_raising_one_judges_total_raises_the_untrimmed_mean_by_its_share(totals, lenient):
+def test_raising_one_total_raises_the_untrimmed_mean_proportionally(totals, lenient):
     plain, _ = mean_of(judged(totals), UNTRIMMED)
     shifted, _ = mean_of(judged([totals[0] + lenient, *totals[1:]]), UNTRIMMED)
     assert shifted - plain == lenient / len(totals)

@@ -83,7 +83,7 @@ class TestTheRound:
             (4, ["东一", "东二"]),
         ]
 
-    def test_round_page_counts_rises_and_falls_against_the_previous_stars(self, in_db, visitor):
+    def test_round_page_counts_stations_whose_star_rose_or_fell(self, in_db, visitor):
         with in_db:
             concluded({"东一": ["30"] * 5, "东二": ["20"] * 5})
             for name, year, star in (("东一", 2025, 3), ("西一", 2024, 5), ("西一", 2025, 3), ("西一", 2028, 1)):
@@ -93,7 +93,7 @@ class TestTheRound:
         assert "上升 1 个，持平 1 个，下降 1 个。" in lin.open("/rounds/2")
         assert "上升 1 个，持平 0 个，下降 0 个；首次参评 1 个。" in lin.open("/rounds/1")
 
-    def test_other_users_see_only_published_counts_and_a_link_to_their_station(self, in_db, visitor):
+    def test_users_outside_the_office_see_only_star_counts_and_a_link_to_their_station(self, in_db, visitor):
         in_db(rated_with_losses)
         for login in ("feng", "hebo", "judge-a"):
             page = visitor(login).open("/rounds/1")
@@ -139,7 +139,7 @@ def add_place(name, kind, owner, star):
     db.session.add(PastStar(place_id=place.id, year=today().year - 1, star=star, **source))
 
 
-def test_star_overview_shows_targets_and_starless_places_only_to_those_concerned(in_db, visitor):
+def test_star_overview_shows_a_place_without_a_star_only_to_the_office_and_its_own_unit(in_db, visitor):
     with in_db:
         concluded({"东一": ["30"] * 5, "西一": ["0"] * 5})
         add_place("樵东党群服务中心", PlaceKind.SERVICE_CENTRE, "樵东村", 3)

@@ -28,7 +28,7 @@ class TestTheList:
         assert "/stations/1/star" in page
 
     @pytest.mark.parametrize("is_ranked", [False, True])
-    def test_result_list_shows_places_only_if_stars_depend_on_them(self, in_db, visitor, is_ranked):
+    def test_result_list_shows_ranks_only_if_stars_depend_on_ranking(self, in_db, visitor, is_ranked):
         by_score = RoundRules(stars=(Star(5, Decimal(90)), Star(3, Decimal(70))), basis=Basis.THRESHOLD)
         points = {"东一": ["5"] * 5, "东二": ["30"] * 5, "西一": ["20"] * 5}
         in_db(lambda: closed(points=points, rules=RULES if is_ranked else by_score))

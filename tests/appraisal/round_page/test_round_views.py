@@ -71,7 +71,7 @@ def stored(in_db, key=1):
 
 
 class TestPlanning:
-    def test_old_new_round_url_offers_the_latest_rubric_of_the_category(self, lin, in_db):
+    def test_legacy_url_for_a_new_round_offers_the_latest_rubric_of_the_category(self, lin, in_db):
         lin.open("/rounds/new?category=nonsense", 404)
         reworded = replace(LINES[0], text="每处扣半分")
         in_db(lambda: [rubric_made(), rubric_made(reworded, *LINES[1:], name="今年的考评表")])
@@ -80,7 +80,7 @@ class TestPlanning:
         response = lin.post(NEW, title="照旧筹备", threshold_5="91")
         assert (response.status, 'value="照旧筹备"' in response, 'value="91"' in response) == (422, True, True)
 
-    def test_new_round_starts_with_the_offices_default_rules(self, lin, in_db):
+    def test_new_round_starts_with_the_default_rules_of_the_office(self, lin, in_db):
         prepare(lin, since="2026-2-1", until="2026-6-30")
         lin.fill_in("/rounds/1/edit", days_scoring="7")
         round_ = stored(in_db)
@@ -187,7 +187,7 @@ class TestReading:
 
 
 class TestMovingOn:
-    def test_round_advances_and_goes_back_from_its_page_unless_stale(self, lin, in_db):
+    def test_round_page_changes_the_stage_unless_the_page_is_stale(self, lin, in_db):
         in_db(planned)
         page = lin.open("/rounds/1")
         rules = lin.open("/rounds/1/edit")

@@ -69,7 +69,7 @@ def test_round_page_hides_scores_until_all_sheets_are_submitted(lin, in_db):
     assert "/collecting" not in page, "the table has no marks to collect"
 
 
-def test_short_round_goes_from_the_last_mark_to_signed_stars(lin, in_db, visitor):
+def test_short_round_can_be_closed_and_signed_once_all_sheets_are_submitted(lin, in_db, visitor):
     in_db(hand_in)
     lin.fill_in("/rounds/1/panel/judges/1/leaving", reason="调离")  # still signs what they scored
     assert "评分表已全部提交" in lin.open(ROUND)
@@ -131,7 +131,7 @@ def test_list_is_signed_once_on_a_valid_date_and_signing_can_be_withdrawn(lin, u
     assert "没有可以撤回的" in lin.post("/rounds/1/signing/withdrawal", version=version, status=409)
 
 
-def test_a_signed_list_can_go_on_to_a_notice(lin, signed_list, in_db, visitor):
+def test_signed_list_can_be_published_as_a_notice(lin, signed_list, in_db, visitor):
     lin.fill_in(ROUND, SIGNING, minute="评审〔2026〕4号")
     visitor("wu").fill_in(ROUND, "/rounds/1/sign-off/confirmation")
     assert "经实地评分和评审会评议" in lin.open("/rounds/1/notice"), "nobody applied"
@@ -250,7 +250,7 @@ def test_changed_mark_after_signing_requires_signing_the_list_again(lin, signed_
     assert in_db(present_stars) == [4, 5, 5]
 
 
-def test_objection_period_after_signing_equals_the_rounds_notice_period(lin, unsigned_list, in_db):
+def test_objection_period_after_signing_is_as_long_as_the_notice_period(lin, unsigned_list, in_db):
     with in_db:
         last_round().days = {Stage.NOTICE: 10}
     lin.fill_in(ROUND, SIGNING)
@@ -271,7 +271,7 @@ def test_changing_a_star_after_signing_requires_new_signatures(lin, signed_list,
     assert "已签字，星级已生效" in lin.open(ROUND)
 
 
-def test_a_veto_asks_for_new_signatures_even_if_the_computed_star_stays(lin, unsigned_list, in_db):
+def test_veto_requires_new_signatures_even_if_the_computed_star_is_unchanged(lin, unsigned_list, in_db):
     with in_db:
         last_round().rules = replace(last_round().rules, stars=(Star(5, Decimal(99)),))
     lin.fill_in("/rounds/1/results/recalculation", reason="核对")

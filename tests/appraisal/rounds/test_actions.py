@@ -123,7 +123,7 @@ class TestBeginningToScore:
         parts = {blocker: blocker.part for blocker in blockers(round_)}
         assert parts == {"还没有参评的站点。": "stations", "评委有 2 人，至少要 3 人。": "panel"}
 
-    def test_scoring_needs_every_application_settled(self, context):
+    def test_scoring_cannot_begin_while_an_application_is_pending(self, context):
         round_ = opened()
         entered(round_, "东一")
         (station,) = entered(round_, "东二", state=StationState.APPLIED)
@@ -193,7 +193,7 @@ class TestStopping:
             steps = steps_of(Round(is_short=True, stage=Stage.STOPPED, stopped_in=stage))
             assert "".join(step.stage.label for step in steps) == labels
 
-    def test_stopped_round_resumes_with_a_new_title_if_its_own_is_taken(self, context):
+    def test_resumed_round_gets_a_new_title_if_the_old_title_is_taken(self, context):
         round_, _ = closed()
         title = round_.title
         stop_round(round_, "按错了", drawn_from=round_.version, **office())

@@ -17,18 +17,18 @@ def line(stage=Stage.PREPARING, days=DAYS, known=KNOWN, today=MONDAY):
     return list(time_line(stage, since=MONDAY, lengths=days, calendar=known, today=today))
 
 
-def test_planned_end_of_each_stage_is_counted_from_the_previous_stages_end():
+def test_planned_end_of_a_stage_is_counted_from_the_end_of_the_previous_stage():
     assert [step.until and step.until.day.day for step in line()] == [5, 10, 11, 18, 19, 26, None]
 
 
-def test_stage_deadlines_are_provisional_without_the_years_holiday_notice():
+def test_stage_deadlines_are_provisional_without_a_holiday_notice_for_the_year():
     assert not any(step.until.is_provisional for step in line()[:-1])
     first = line(known=UNKNOWN)[0]
     assert first.until.is_provisional
     assert "2026年放假安排没有录入" in first.until.reason
 
 
-def test_nothing_is_planned_after_a_stage_without_a_length():
+def test_stages_after_a_stage_without_a_duration_have_no_planned_end():
     steps = line(days={Stage.PREPARING: 3, Stage.SCREENING: 1})
     assert [bool(step.until) for step in steps] == [True, *[False] * 6]
 

@@ -30,7 +30,7 @@ def test_total_row_at_the_top_is_not_read_as_a_section_heading():
 
 
 class TestAWorkbook:
-    def test_workbook_with_title_merged_headings_and_total_is_read(self):
+    def test_workbook_is_read_despite_a_title_row_a_total_row_and_merged_headings(self):
         rows = [
             ["西樵镇党群服务站评分表"],
             HEAD,
@@ -111,7 +111,7 @@ class TestAWorkbook:
 
 
 class TestATableAsOfficesWriteIt:
-    def test_numbers_restarting_in_each_section_are_renumbered(self):
+    def test_indicators_are_renumbered_if_numbering_restarts_in_each_section(self):
         draft = draft_of(PLAIN, [1, "甲", "门牌", "", 10], [2, "甲", "党徽", "", 20], [1, "乙", "值班", "", 70])
         assert [line.number for line in draft.lines] == ["1", "2", "3"]
         assert "重新编号" in draft.notes

@@ -43,7 +43,7 @@ def test_usual_headers_are_read(head, rows, found):
     assert [(line.heading, line.title, line.scale.most, line.kind.value) for line in lines] == found
 
 
-def test_a_line_to_fill_in_above_the_headers_is_skipped():
+def test_row_of_blank_form_fields_above_the_headers_is_skipped():
     rows = [
         ["名称：", None, "分数：", "考核日期："],
         ["项目", "考核标准", "减分标准", "得分"],

@@ -87,7 +87,7 @@ def test_button_labels_are_whole_phrases_or_numbers(text, labels):
     assert (buttons(line), line.text) == (labels, text)
 
 
-def test_every_indicator_accepts_other_points_up_to_its_maximum():
+def test_every_indicator_accepts_custom_points_up_to_its_maximum():
     texts = (
         "每处扣2分，最多扣4分",
         "每次得2分",
@@ -173,7 +173,7 @@ class TestInARound:
         judge.fill_in("/sheets/1/submission")
         assert "其他分数 22，有投诉" in judge.open("/sheets/1")
 
-    def test_other_points_can_be_entered_from_a_paper_sheet(self, begin, lin, visitor, in_db):
+    def test_custom_points_can_be_entered_from_a_paper_sheet(self, begin, lin, visitor, in_db):
         begin("steps-too-coarse.xlsx")
         printed = lin.open("/rounds/1/paper-sheets/print?judge=1&station=1")
         assert (printed.html.count('得<span class="gap">'), "□ 做到 □ 没做到" in printed.words) == (5, True)
@@ -194,7 +194,7 @@ class TestInARound:
         assert "环境卫生" in visitor("judge-a").open("/sheets/day")
         assert "删去" not in lin.open("/rounds/1/table"), "phones may hold marks for each line"
 
-    def test_legacy_rubric_chosen_for_a_prepared_round_allows_other_points(self, lin, ticks, in_db):
+    def test_legacy_rubric_allows_custom_points_once_chosen_for_a_prepared_round(self, lin, ticks, in_db):
         read = DraftLine("1", "甲", "门牌", IndicatorKind.DEDUCT, scale(100, per=20), text="每处扣20分")
         in_db(lambda: rubric_made(read).id)
         lin.fill_in("/rounds/short/rubrics/1", act="prepare", **ticks)

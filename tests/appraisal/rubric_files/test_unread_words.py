@@ -42,7 +42,7 @@ def test_repeated_header_row_is_skipped_and_titles_come_from_the_left_column():
     assert words(rows, "B1:C1", "B3:C3") == [("门牌", "门口挂有门牌。"), ("值班", "缺一次扣5分。")]
 
 
-def test_left_of_two_text_columns_is_proposed_as_the_title(lin, in_db):
+def test_first_of_two_text_columns_is_proposed_as_the_title(lin, in_db):
     rows = (["项目", "评定标准", "分值", "评分细则"], ["阵地", "1.门口挂有统一的门牌。", 100, "没有挂的不得分。"])
     asked = lin.post("/rounds/short", status=422, file=file_of(*rows))
     assert "再传" not in asked, "a proposal that works comes without an error"
@@ -79,7 +79,7 @@ def test_text_rows_outside_the_indicators_are_kept_in_full_as_remarks():
     ]
 
 
-def test_closing_note_is_appended_to_the_last_judged_line_unless_dropped(lin, in_db):
+def test_footnote_is_appended_to_the_last_judged_indicator_unless_the_user_drops_it(lin, in_db):
     address, ticks = begin_page(lin, in_db, (*PARTS, ["说明：迟到的每次扣1分。"], ["注：本表留存三年。"]))
     page = lin.fill_in(address, status=200, act="stay", remark_8="drop")
     assert "第 8 行 注：本表留存三年。" in page.words

@@ -95,7 +95,7 @@ def test_draft_lines_survive_a_round_trip_through_a_rubric_version(context):
     assert lines_of(rubric_made(*lines)) == RubricDraft(lines=lines).lines == lines
 
 
-def test_difference_pairs_lines_with_the_same_title_one_to_one():
+def test_rubric_comparison_matches_indicators_with_the_same_title_one_to_one():
     def table(*numbers):
         return [new_indicator(1, replace(LINES[0], number=number)) for number in numbers]
 

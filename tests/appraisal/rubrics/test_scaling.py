@@ -89,7 +89,7 @@ def test_total_of_108_out_of_120_is_scaled_to_90_in_results_and_papers(lin, visi
 
 
 @pytest.mark.parametrize("is_later_round", [False, True])
-def test_changing_the_judges_points_rescales_them_and_keeps_the_offices_weight(lin, in_db, is_later_round):
+def test_changing_judged_points_rescales_them_and_keeps_the_weight_of_office_figures(lin, in_db, is_later_round):
     begin(lin, in_db, TABLE_70_30, role_5="office", is_rest_scaled="y")
     if is_later_round:
         lin.fill_in("/rounds/short/rubrics/1", title="第二轮", most_2="35", most_3="20", **in_db(chosen))
@@ -99,7 +99,7 @@ def test_changing_the_judges_points_rescales_them_and_keeps_the_offices_weight(l
     assert weights == [31.5, 24.5, 14, 30]
 
 
-def test_changing_the_offices_points_rescales_the_judges_lines(lin, in_db):
+def test_changing_the_points_of_an_office_figure_rescales_the_judged_indicators(lin, in_db):
     begin(lin, in_db, TABLE_70_30, role_5="office", is_rest_scaled="y")
     lin.fill_in("/rounds/1/table", most_4="40")
     paste(lin, "东一\t40\n东二\t40\n西一\t0")

@@ -72,7 +72,7 @@ class TestAFigure:
         FIGURES["东一"] = (12, 12, ())
         assert "重新提取" not in lin.open(path), "what was corrected stands"
 
-    def test_judges_mark_a_system_indicator_only_if_its_own_data_are_missing(self, figure, context):
+    def test_judges_mark_a_system_indicator_only_if_it_has_no_system_figure(self, figure, context):
         db.session.add(
             SharedMark(station_id=1, indicator_id=4, number=1, origin=SharedOrigin.DATA, by_name="", at=now())
         )
@@ -166,6 +166,6 @@ def test_system_figures_are_counted_only_up_to_today(context, monkeypatch):
     assert days == [today()]
 
 
-def test_rubric_page_names_fetched_system_data_as_the_reason_for_its_lock(visitor, in_db):
+def test_rubric_page_explains_that_it_is_locked_because_system_data_were_fetched(visitor, in_db):
     in_db(scoring)
     assert "提取了系统数据" in visitor("lin").open("/rounds/1/table")

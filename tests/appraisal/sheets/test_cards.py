@@ -74,5 +74,5 @@ def test_survey_warns_if_the_answer_counts_total_less_than_the_people_asked():
         ("门牌、党员先锋岗位、党员志愿服务队;缺一项扣 1", ["缺门牌", "缺党员先锋岗位"]),
     ],
 )
-def test_reasons_are_proposed_from_the_list_of_the_table(text, reasons):
+def test_deduction_reasons_are_suggested_from_the_criteria_text(text, reasons):
     assert suggested_reasons(item(K.DEDUCT, scale(5, per=0.5), text=text)) == reasons

@@ -77,7 +77,7 @@ def test_concurrent_submissions_submit_the_sheet_once(app, in_db):
         assert count_of(Entry, Entry.act == "sheet.submitted") == 1
 
 
-def test_only_one_of_concurrent_second_paper_entries_counts(app, in_db):
+def test_concurrent_second_paper_entries_submit_the_sheet_only_once(app, in_db):
     with in_db:
         copied(loaded_station(1), A, "zhou")
         another_clerk("clerk-c")

@@ -37,7 +37,7 @@ def test_notice_is_blocked_until_two_people_sign_off_the_current_results(context
     assert [decision.decided_star for decision in decisions_about(first.id)] == [5, 4, 5], "the newest first"
 
 
-def test_confirming_the_clerks_sign_off_publishes_the_notice(in_db, visitor):
+def test_confirming_a_prepared_sign_off_publishes_the_notice(in_db, visitor):
     in_db(closed)
     clerk = visitor("zhou")
     place = "/rounds/1"

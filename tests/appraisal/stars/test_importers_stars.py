@@ -102,7 +102,7 @@ def test_row_with_an_unknown_place_or_invalid_year_or_star_is_not_imported(take_
     assert re.search("没有这个站点.*没有这个站点.*别处.*还没有到", reasons(batch))
 
 
-def test_import_skips_a_year_with_its_own_round_unless_that_was_stopped(take_stars):
+def test_import_skips_a_star_for_a_year_with_a_round_unless_the_round_was_stopped(take_stars):
     round_, _ = scoring("东一", year=2025)
     batch = take_stars(EAST, WEST)
     assert actions(batch) == [Action.CONFLICT, Action.NEW]

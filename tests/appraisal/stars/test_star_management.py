@@ -51,7 +51,7 @@ def signs(station, day):
 
 
 class TestAStar:
-    def test_star_follows_a_new_decision_even_after_a_spot_check(self, context):
+    def test_new_star_decision_takes_effect_even_after_a_spot_check(self, context):
         station = signed_in_a_short_round()
         change_star(station, ChangeKind.SPOT_CHECK, today(), "抽查合格", drawn_from=1, **office())
         decide_star(station, 3, reason="异议成立", minute=MINUTE, **office())
@@ -89,7 +89,7 @@ class TestAStar:
         change_rule(VALID_YEARS, 2, today(), source="党建办", reason="新办法", drawn_from=0, **office("ashen"))
         assert present_record(first).valid_until == last_day(DECIDED, years=2)
 
-    def test_recheck_is_due_a_year_after_the_last_one_despite_other_changes(self, context):
+    def test_recheck_is_due_a_year_after_the_previous_recheck_despite_other_changes(self, context):
         _, (first, *_) = concluded()
         change(first, ChangeKind.SPOT_CHECK, after=300, reason="抽查合格")
         with refused("早于上一次登记"):
@@ -115,7 +115,7 @@ class TestAStar:
         assert signs(first, DECIDED + timedelta(days=41)) == []
 
     @pytest.mark.parametrize(("kind", "more"), [(ChangeKind.DOWNGRADE, {"star": 4}), (ChangeKind.REMOVAL, {})])
-    def test_downgrade_or_removal_needs_a_second_persons_confirmation(self, context, kind, more):
+    def test_downgrade_or_removal_must_be_confirmed_by_a_second_person(self, context, kind, more):
         _, (first, *_) = concluded()
         made = change(first, kind, **more)
         assert present_record(first).star == 5
@@ -134,7 +134,7 @@ class TestAStar:
         with refused("重新打开"):
             confirm_change(first, made.id, **office("chen"))
 
-    def test_mistaken_star_change_is_withdrawn_with_a_second_persons_confirmation(self, context):
+    def test_mistaken_star_change_is_withdrawn_once_a_second_person_confirms(self, context):
         _, (first, *_) = concluded()
         settled(first, ChangeKind.DOWNGRADE, star=4, reason="抽查不合格")
         settled(first, ChangeKind.REMOVAL, reason="已停用")
@@ -185,7 +185,7 @@ class TestAPlaceOfTwoRounds:
         assert "东一服务站" not in visitor("hebo").open("/stars"), "no older star"
         assert "东一 无星级" in visitor("lin").open("/stars").words
 
-    def test_newer_round_replaces_the_star_even_if_it_gave_none(self, in_db, visitor):
+    def test_newer_round_replaces_the_old_star_even_if_it_awards_no_star(self, in_db, visitor):
         """东一 got five stars, then, the year after, four; 东二 four and then none."""
         with in_db:
             earlier, _ = concluded()
@@ -240,7 +240,7 @@ class TestTheStarsOfAnImportedList:
         assert f"{DECIDED.year - 1}年评定" not in page
         assert "樵东村" in page, "by village"
 
-    def test_imported_stars_appear_in_the_places_history_newest_first(self, in_db, visitor):
+    def test_star_history_of_a_place_lists_imported_stars_newest_first(self, in_db, visitor):
         in_db(concluded)
         in_db(import_stars)
         history = re.findall("年，(.星)（西樵委〔2019〕9号）", visitor("lin").open(STAR).html)

@@ -39,7 +39,7 @@ class TestADraft:
             assert f"东一服务站：{state}。" in page
             assert ("填写自评" in page) == (act == "again")
 
-    def test_one_invalid_self_score_saves_none(self, feng, in_db):
+    def test_no_self_score_is_saved_if_one_is_invalid(self, feng, in_db):
         for wrong in ("21", "-1", "1.234"):
             assert f'value="{wrong}"' in feng.fill_in(MARKS, status=422, points_1=wrong, points_2="12")
         assert in_db(lambda: count_of(SelfMark)) == 0
@@ -110,7 +110,7 @@ class TestReviewing:
             (2, StationState.QUALIFIED, "同意", "林素芬"),
         ]
 
-    def test_the_office_is_not_asked_to_review_for_the_village(self, lin, visitor, in_db):
+    def test_office_is_not_prompted_to_review_applications_that_await_village_review(self, lin, visitor, in_db):
         in_db(lambda: applying("东二", "东一", state=StationState.APPLIED))
         liang = visitor("liang")
         assert "待您审核" not in lin.open(ROUND)

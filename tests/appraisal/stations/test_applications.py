@@ -76,7 +76,7 @@ class TestSelfScores:
             declare_inapplicable(station, indicator(round_, "5"), "正在装修", **office())
 
 
-def test_late_draft_can_be_submitted_until_scoring_and_admitted_afterwards(context):
+def test_draft_application_can_be_submitted_late_until_scoring_begins(context):
     round_, (second, first) = applying("东二", "东一")
     assert "东一服务站、东二服务站的申报还是草稿" in "".join(stage_warnings(moved_to(round_, Stage.SCREENING)))
     move_station(first, StationState.APPLIED, **office("feng"))  # still possible

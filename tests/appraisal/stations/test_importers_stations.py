@@ -87,7 +87,7 @@ class TestImporting:
         with refused("1 处"):
             rolled_back(batch)
 
-    def test_rows_without_a_fitting_place_or_with_an_invalid_total_are_left_out(self, take_in):
+    def test_import_skips_rows_with_no_matching_place_or_an_invalid_total(self, take_in):
         applying()
         place = place_of("东二")
         place.name, place.closed_on, place.closing_reason = "旧址", date(2020, 1, 1), "撤并"

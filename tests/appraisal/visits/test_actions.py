@@ -78,7 +78,7 @@ class TestADay:
         day.event.day -= timedelta(days=1)
         assert not own_visits(person("judge-b").id)
 
-    def test_visit_day_invites_member_judges_while_they_are_on_the_panel(self, context):
+    def test_visit_day_invites_judges_who_are_members_until_they_leave_the_panel(self, context):
         round_, stations = scoring()
         hebo = person("hebo")
         key = hebo.member_id
@@ -127,7 +127,7 @@ class TestThePages:
         in_db(lambda: set_stage(Stage.STOPPED))
         assert NEW_DAY not in lin.open(TOUR)
 
-    def test_visit_day_can_be_postponed_with_or_without_later_days_and_removed(self, lin, in_db):
+    def test_visit_day_can_be_rescheduled_or_removed(self, lin, in_db):
         day = soon(5)
         with in_db:
             round_, (first, second, _) = scoring()
