@@ -94,7 +94,7 @@ def test_unit_preview_shows_the_tree_with_each_organisation_form(lin):
     ) in page
 
 
-def test_moved_away_column_is_asked_about_once_and_its_rows_left_out(lin):
+def test_import_asks_once_whether_to_leave_out_members_who_moved_away(lin):
     path = uploaded(lin, content_of("members-moved-away.xlsx"))
     assert re.search("先说明这 1 处.*“是否迁走”各行不一样，哪些要导入？ 卓少芬.*1 人新增.*岑立新", lin.open(path).words)
     words = answered_page(lin, path, unit_0=ONLY_NO).words
@@ -112,7 +112,7 @@ def test_answer_about_a_yes_no_column_filters_the_rows_of_all_sheets(take_in, re
         assert [name for name, action in rows if action is Action.NEW] == names.split()
 
 
-def test_import_asks_nothing_about_a_yes_no_column_without_differing_rows(take_in):
+def test_import_does_not_ask_about_a_yes_no_column_if_no_rows_differ(take_in):
     assert take_in(roster([*HE, "否"], LU, more="是否迁走")).questions == {}
 
 
@@ -127,7 +127,7 @@ def test_non_party_posts_are_skipped_with_one_finding(take_in):
     assert finding.sentence.startswith("主任、治保主任、村委委员、妇联主席没有读入。")
 
 
-def test_every_format_flags_filled_columns_beyond_the_sixtieth(tmp_path):
+def test_sheet_with_more_than_sixty_columns_is_flagged_in_every_file_format(tmp_path):
     for width in (60, 62):
         rows = [["姓名", *[""] * (width - 2), "手机"]]
         for content in (book(rows), word_file(rows), ",".join(rows[0]).encode()):

@@ -21,7 +21,7 @@ def of_standings(rows):
     return book(table("姓名 性别 入党日期 转正日期 人员类别", *people))
 
 
-def test_row_without_a_confirmation_date_or_of_a_non_member_is_not_imported(take_in):
+def test_import_skips_non_members_and_rows_that_lack_a_required_confirmation_date(take_in):
     lacking = ["_", "2005-7-1", "_ _ 中共党员", "_ _ 正式党员"]
     batch = take_in(of_standings([*lacking, "2005-7-1 2006-7-1 入党积极分子", "2005-7-1 2006-7-1 已转出"]))
     assert (Action.NEW in actions(batch), reasons(batch).count("没有转正日期，请补上")) == (False, len(lacking))
@@ -45,7 +45,7 @@ def test_branch_column_overrides_the_sheet_name_even_where_it_is_empty(take_in):
     assert "没有写是哪个支部" in reasons(batch)
 
 
-def test_import_asks_for_sex_and_branch_at_once_except_for_otherwise_invalid_rows(take_in):
+def test_import_asks_for_sex_and_branch_together_but_not_for_invalid_rows(take_in):
     rows = table("姓名 支部 出生年月|陆阿金 东九|卢阿银 东八 不详|何炳坤 东一 不详")
     batch = take_in(book(rows))
     assert {*batch.questions} == {"表里没有性别，都是？", "东九"}

@@ -17,7 +17,7 @@ from xiqiao.members.posts.holders import posts_held
 from xiqiao.organisation.models import Unit
 
 
-def test_posts_can_be_imported_from_a_rosters_post_column(take_in, read_again):
+def test_posts_can_be_imported_from_the_post_column_of_a_roster(take_in, read_again):
     """Whoever has none there gets none, and the day on which they joined the party is no day of an election."""
     rows = table(
         "东二党支部党员花名册|序号 姓名 性别 入党时间 转正时间 党内职务 备注|一、正式党员",
@@ -58,7 +58,7 @@ def test_group_leader_is_imported_for_the_group_in_the_same_row(take_in):
     assert (row.action, row.changed["职务"][1]) == (Action.NEW, "东一第一小组组长")
 
 
-def test_post_import_adds_vacant_posts_and_flags_occupied_ones(take_in):
+def test_post_import_fills_vacant_posts_and_flags_occupied_ones(take_in):
     rows = table(
         "单位 姓名 职务 任职日期",
         "东二 谭永福 支部书记 2026-3-1",

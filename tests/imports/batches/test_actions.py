@@ -133,7 +133,7 @@ def test_unconfirmed_batches_are_discarded_after_a_month(take_in):
     assert [bool(staged_rows(batch)) for batch in (old, young)] == [False, True]
 
 
-def test_waiting_batch_is_superseded_only_by_the_same_users_upload_of_that_file(person):
+def test_pending_batch_is_superseded_only_if_the_same_user_uploads_the_file_again(person):
     left_behind = partial(latest_batches, person("lin"), are_left_behind=True)
     stored_batch(state=BatchState.CONFIRMED)
     waiting = stored_batch()
@@ -149,7 +149,7 @@ def test_batch_questions_stored_by_an_earlier_release_are_still_readable():
     assert Batch(unclear={"东九": ["东一"]}).questions == {"东九": ["东一"]}
 
 
-def test_load_records_fetches_only_traced_records_in_chunks(context):
+def test_load_records_fetches_the_records_named_in_the_traces_in_chunks(context):
     assert [*split_keys("abcde", 2)] == ["ab", "cd", "e"]
     first, _, last = (stored_batch() for _ in range(3))
     traces = [{"id": key} for key in (first.id, *[0] * KEYS_AT_ONCE, last.id)]

@@ -94,7 +94,7 @@ def test_roll_back_of_a_large_batch_stays_within_the_sql_parameter_limit(context
         assert max(each.count("?") for each in seen) <= KEYS_AT_ONCE, kind
 
 
-def test_roll_back_leaves_traces_of_other_kinds_and_undone_batches_unchanged(take_in):
+def test_roll_back_does_not_change_traces_of_unrelated_batches(take_in):
     confirmed(take_in(roster(HE)))
     trace = {"id": member("陆阿金").id, "version": 1}
     others = [stored_batch(kind="posts", state=BatchState.CONFIRMED), stored_batch(state=BatchState.ROLLED_BACK)]

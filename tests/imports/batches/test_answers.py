@@ -56,7 +56,7 @@ def test_latest_answer_about_a_unit_name_is_reused_in_later_imports():
     assert (row.earlier_units, row.answers) == ({"甲": "东二", "乙": "东一", "丙": "东一"}, {"己": "西一"})
 
 
-def test_user_answer_decides_whether_left_out_rows_are_read():
+def test_answer_of_the_user_decides_whether_excluded_rows_are_imported():
     def findings(answers):
         sheet = raw_sheet("姓名 性别 状态|陆金 女|陆银 女 群众|陆铜 女 已转出|陆铁", struck=[(2, 0), (2, 1)])
         rows = answered(stored_batch(answers=answers), sheet).rows

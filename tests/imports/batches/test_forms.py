@@ -16,7 +16,7 @@ def offered(field):
     return ",".join(choice.value for choice in field.choices)
 
 
-def test_doubtful_column_offers_unused_meanings_with_the_proposed_one_first():
+def test_doubtful_column_offers_only_unmapped_fields_and_lists_the_proposal_first():
     free = ["sex", "birth", "branch"]
     headings = [
         ColumnHeading("性别", "sex"),
@@ -47,7 +47,7 @@ def test_doubtful_column_offers_unused_meanings_with_the_proposed_one_first():
     }
 
 
-def test_answers_form_returns_only_posted_answers_and_clears_those_ticked_to_redo(app, context):
+def test_answers_form_returns_posted_answers_and_blanks_for_reopened_questions(app, context):
     questions = {
         "东经": ["东一经济社"],
         "西经": ["东一经济社"],
@@ -85,7 +85,7 @@ def grids_of(app, batch):
     return form, sheet_grids(form, batch.columns_read)
 
 
-def test_preview_grid_shows_the_header_and_four_rows_of_each_read_sheet(app, take_in, read_again):
+def test_preview_grid_shows_the_header_and_the_first_four_data_rows(app, take_in, read_again):
     rows = table(f"名册|_|姓名 _ 性别|陆金 {'长' * 41} 女|陆银|陆铜|陆铁|陆锡 _ _ 甲|陆铝")
     batch = read_again(take_in(book("请如实填写", "说明", 东二=rows)), {header_question("东二"): "3"})
     form, (grid,) = grids_of(app, batch)

@@ -46,7 +46,7 @@ def test_next_worker_rereads_a_batch_after_the_first_worker_was_killed(tmp_path,
     assert outcomes(one(Batch))[:2] == [("陆阿金", Action.NEW), ("卢阿银", Action.NEW)]
 
 
-def test_reading_that_times_out_fails_the_batch_with_a_message(tmp_path, monkeypatch):
+def test_batch_fails_with_a_message_if_reading_times_out(tmp_path, monkeypatch):
     monkeypatch.setitem(time_limits, staging.READ_JOB, timedelta(seconds=0.5))
     monkeypatch.setattr(staging, "_read_list", lambda _: never_ends(tmp_path / "stuck"))
     assert run_next_job()
@@ -56,7 +56,7 @@ def test_reading_that_times_out_fails_the_batch_with_a_message(tmp_path, monkeyp
     assert batch.fault.startswith("这张表读了很久也没有读完")
 
 
-def test_a_confirmation_that_was_killed_wrote_nothing_and_can_be_made_again(tmp_path, monkeypatch):
+def test_killed_confirmation_saves_nothing_and_can_be_repeated(tmp_path, monkeypatch):
     assert run_next_job()
     members, facts = count_of(Member), count_of(Fact)
 

@@ -22,7 +22,7 @@ from xiqiao.members.register.fact_queries import facts_of
 NAMESAKES = table("王明 男 1960-07 1985-7-1 1986-7-1 13811111111|王明 男 1972-03 1999-7-1 2000-7-1 13822222222")
 
 
-def test_two_namesake_rows_do_not_match_the_same_member(take_in):
+def test_two_rows_with_the_same_name_do_not_match_the_same_member(take_in):
     known = enrol("王明", short="东二", sex=Sex.MALE, birth=None, joined=None, confirmed=None)
     batch = take_in(roster(*NAMESAKES))
     assert actions(batch)[:2] == [Action.UPDATE, Action.CONFLICT]
@@ -32,7 +32,7 @@ def test_two_namesake_rows_do_not_match_the_same_member(take_in):
     enter(member("王明"), FactKind.AWAY, "2026-03-01")
 
 
-def test_row_without_a_birth_date_beside_a_namesake_is_a_conflict(take_in):
+def test_row_without_a_birth_date_is_a_conflict_if_another_row_has_the_same_name(take_in):
     enrol("王明", short="东二", sex=Sex.MALE, birth="1972-03", joined=None, confirmed=None)
     batch = take_in(roster("王明 男 _ _ _ 13811111111", NAMESAKES[1]))
     assert actions(batch)[:2] == [Action.CONFLICT, Action.UPDATE]
@@ -56,14 +56,14 @@ def test_exact_birth_date_replaces_a_month_but_not_the_reverse(take_in):
     assert actions(batch)[:3] == [Action.UPDATE, Action.SAME, Action.UPDATE]
 
 
-def test_birth_date_that_would_duplicate_a_namesake_is_a_conflict(take_in):
+def test_row_is_a_conflict_if_two_members_would_get_the_same_name_and_birth_date(take_in):
     enrol("王明", short="西一", birth="1960-07")
     twin = enrol("王明某", short="东二", birth=None)
     twin.name = "王明"
     assert "有几个同名的人" in reasons(take_in(roster("王明 女 1960-07")))
 
 
-def test_a_row_that_contradicts_itself_or_the_register_is_a_conflict_with_its_reason(take_in):
+def test_row_with_a_wrong_branch_or_impossible_dates_is_a_conflict_with_a_reason(take_in):
     for row, sheet, sentence in [
         ("陆阿金 女 _ _ 2006-7", "没有这个支部", "还没有支部“没有这个支部”"),
         ("陆阿金 女 _ _ 2006-7", "樵东村", "没有找到支部"),
@@ -141,7 +141,7 @@ def test_import_asks_whether_a_similar_name_means_another_person(take_in, outcom
         assert "new" in dict(outcome(*rows)).values(), rows
 
 
-def test_missing_confirmation_dates_are_asked_about_once(take_in, read_again):
+def test_import_asks_once_about_all_missing_confirmation_dates(take_in, read_again):
     content = roster("陆金 女 _ 2005.7.1", "陆银 男 _ 1975.7", f"陆铜 男 _ {today():%Y-%m}")
     batch = take_in(content)
     assert batch.questions.keys() == {WHEN_CONFIRMED}

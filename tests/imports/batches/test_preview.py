@@ -142,7 +142,7 @@ def test_preview_line_shows_the_original_value_and_dropped_cells():
     assert lines_of([row, row]) == (["进度", "手机"], [(row, values, ["同名", "隐藏的。"])] * 2)
 
 
-def test_preview_expands_only_few_new_rows_and_shows_fifty_per_group(take_in):
+def test_preview_collapses_a_long_group_of_new_rows_and_lists_at_most_fifty(take_in):
     people = [[f"陆{chr(0x4E00 + number)}", *HE[1:]] for number in range(51)]
     for count, is_open in ((15, True), (16, False), (51, False)):
         batch = take_in(roster(*people[:count], ["谭永福", "男"]))
@@ -157,7 +157,7 @@ def test_batch_is_done_once_confirmed_or_if_no_row_needs_importing():
         assert [key for key in keys if is_done(Batch(state=state), Counter([key]))] == expected
 
 
-def test_unit_import_links_to_the_users_last_five_batches_with_unknown_units(app, context):
+def test_unit_import_links_to_five_recent_batches_of_the_user_that_lack_units(app, context):
     lacking = partial(stored_batch, unclear={"units": ["东九"]})
     for name in "甲乙丙丁":
         lacking(name=name)

@@ -48,7 +48,7 @@ def test_at_most_twenty_questions_are_asked_and_rows_keep_their_order(take_in):
     assert [(row.sheet, row.number) for row in staged_rows(batch)][19:] == [("乙", 21), ("乙", 22), ("甲", 2)]
 
 
-def test_lacked_units_flag_is_cleared_by_the_second_reread(take_in, read_again):
+def test_batch_forgets_that_it_lacked_units_after_the_second_reread(take_in, read_again):
     batch = take_in(roster([*HE, "东九"], more="支部"))
     for has_lacked in (True, False):
         batch = read_again(batch, units={"东九": "东二"})
@@ -74,7 +74,7 @@ def test_database_busy_error_is_raised_for_retry_but_other_errors_fail_the_batch
         take_in(roster(HE))
 
 
-def test_worker_rereads_a_batch_whose_sheets_name_a_column_differently(take_in):
+def test_worker_rereads_a_batch_with_two_different_headers_for_one_field(take_in):
     batch = take_in(book("姓名 性别|陆金 女", 东二=table("名字 性别|陆银 女")))
     db.session.execute(delete(Job))
     read_with_answers(batch, {"姓名": "name", "名字": "name"}, {}, at=now())

@@ -81,7 +81,7 @@ def test_progress_page_polls_until_the_preview_is_ready(app, lin):
     assert "every 2s" not in lin.open(path)
 
 
-def test_a_list_can_be_discarded_while_it_is_read(app, lin):
+def test_batch_can_be_discarded_while_it_is_being_read(app, lin):
     path = post_file(lin, "members", roster(HE)).location
     assert lin.fill_in(path, f"{path}/discard").location == "/imports/members/new"
     read(app, path)
@@ -109,7 +109,7 @@ def test_preview_shows_the_rows_to_import_and_the_rows_to_fix(lin):
     assert "陆铜" in confirmed_page(lin, path).words.partition("没有导入的 2 人")[2], "who waits for an answer"
 
 
-def test_a_batch_is_confirmed_once_and_rolled_back_once(lin, in_db):
+def test_batch_can_be_confirmed_only_once_and_rolled_back_only_once(lin, in_db):
     path = uploaded(lin, roster(HE, LU, "潘小玉 女 不详"))
     assert "导入了 2 人" in confirmed_page(lin, path)
     for action in ("confirm", "discard", "compare"):
@@ -263,7 +263,7 @@ def test_unit_import_links_back_to_the_batch_that_lacked_the_units(app, lin):
     assert "就回到这份名单" not in lin.open(members)
 
 
-def test_unsupported_layout_offers_only_discarding_or_the_template(lin):
+def test_page_for_an_unsupported_layout_offers_only_a_discard_button_and_the_template(lin):
     path = uploaded(lin, book([*zip(HEAD, HE, LU, strict=True)]))
     page = lin.open(path)
     assert "<h1>像是一张卡片，或者一列写一个</h1>" in page

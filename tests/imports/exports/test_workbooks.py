@@ -75,7 +75,7 @@ def test_user_text_never_becomes_a_formula_or_a_link():
     assert {(cell.data_type, cell.number_format, cell.hyperlink) for cell in page[2]} == {("s", "@", None)}
 
 
-def test_columns_are_as_wide_and_rows_as_high_as_their_texts():
+def test_column_widths_and_row_heights_fit_the_cell_text():
     rows = [["字" * 11, "甲\n乙a", Formula("=1")], ["字" * 10], ["甲\n\n乙"], ["字" * 999]]
     (page,) = pages_of(write_workbook([Sheet("表", ["甲", "乙", "丙", "很长的表头", "头" * 11], rows, widest=20)]))
     assert widths(page) == [20, 5, 8, 12, 20]

@@ -190,7 +190,7 @@ def test_xlsx_sheet_keeps_values_errors_hidden_rows_and_merged_cells(sheets_of):
 DAY = {"d": "2026-07-01"}
 
 
-def test_date_cell_keeps_its_time_and_whether_its_year_or_day_is_shown(sheets_of):
+def test_date_cell_keeps_its_time_and_flags_a_format_without_year_or_day(sheets_of):
     cases = [
         ("07-01", "yyyy-m", DAY | {"dayless": True}),
         ("07-02", "yyyy-m", {"d": "2026-07-02"}),

@@ -19,7 +19,7 @@ def rows(content):
     return [(number, cells) for number, _, cells in text_sheet(content, "表.csv").rows]
 
 
-def test_each_encoding_of_excel_gives_the_same_rows():
+def test_csv_gives_the_same_rows_in_every_encoding_that_excel_uses():
     for encoding, end in product(["utf-8", "utf-8-sig", "gbk", "gb18030", "utf-16"], ["\n", "\r\n"]):
         assert rows(LINES.replace("\n", end).encode(encoding)) == READ
 
@@ -70,7 +70,7 @@ def test_csv_is_cut_to_the_sheet_limits_and_named_after_its_file():
     assert text_sheet(b"\n" * 20_000, "") == raw_sheet("", name="表")
 
 
-def test_csv_separator_is_detected_from_the_first_row_with_an_unquoted_one():
+def test_csv_separator_detection_ignores_titles_and_quoted_text():
     assert rows('标题\n"甲,乙,丙";丁'.encode()) == [(1, ["标题"]), (2, ["甲,乙,丙", "丁"])]
     assert rows(b"a,b;c;d") == [(1, ["a,b", "c", "d"])]
 

@@ -31,7 +31,7 @@ def test_heading_has_its_position_samples_and_possible_meanings():
     )
 
 
-def test_unclear_branch_and_party_date_columns_are_asked_about_once():
+def test_import_asks_once_about_each_unclear_branch_or_party_date_column():
     assert doubts(
         MembersImporter, "姓名 性别 支部（村）情况 单位 发展为预备党员的日子 预备期满|陆金 女 甲 乙 丙 丁"
     ) == {"支部（村）情况": "branch", "发展为预备党员的日子": "joined", "预备期满": "confirmed"}
@@ -53,7 +53,7 @@ def test_unknown_columns_with_data_are_proposed_for_a_missing_column():
     assert doubts(EventsImporter, "日期 备注 甲栏|3月5日 丙 植树") == {"甲栏": "title"}
 
 
-def test_missing_column_is_not_sought_if_its_value_is_known_or_can_be_asked_for():
+def test_no_column_is_proposed_for_a_value_that_is_known_or_can_be_asked_for():
     assert doubts(PostsImporter, "姓名 职务 主持人 甲栏|陆金 书记 陆银 丙") == {"甲栏": "unit"}
     assert doubts(PostsImporter, "单位：东一|姓名 职务 甲栏|陆金 书记 丙") == {}
     assert doubts(PostsImporter, "姓名 职务 甲栏|东一党支部|陆金 书记 丙") == {}

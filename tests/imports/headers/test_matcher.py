@@ -15,7 +15,7 @@ def meanings(importer, headers, answers=None):
     return " ".join(columns[index].key if index in columns else "-" for index in levels)
 
 
-def test_duplicate_columns_resolve_to_the_more_usual_header_then_the_leftmost():
+def test_matcher_prefers_the_more_usual_header_and_then_the_leftmost_column():
     assert meanings(MembersImporter, "电话 手机号 姓名 姓名") == "- phone name -"
     assert meanings(MembersImporter, "基本情况/姓名 名字 党支部名称 基本情况/党组织") == "- name - branch"
     assert meanings(EventsImporter, "活动/主题 活动/主题") == "title -"

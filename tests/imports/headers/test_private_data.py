@@ -46,7 +46,7 @@ def test_private_columns_are_detected_again_after_a_repeated_header():
         assert stored(sheet)[1::2] == table("陆金 女 外出|陆银 男 _")
 
 
-def test_card_layout_is_stored_with_only_its_labels():
+def test_sheet_in_card_layout_is_stored_with_labels_but_no_values():
     sheet = raw_sheet("姓名 陆金|性别 女|出生年月 1980-5|入党日期 2005-7|转正日期 2006-7|家庭住址 九号")
     assert stored(sheet) == table("姓名 _|性别 _|出生年月 _|入党日期 _|转正日期 _|_ _")
 

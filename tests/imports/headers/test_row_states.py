@@ -47,7 +47,7 @@ def test_bracketed_remark_stays_in_a_name_only_to_tell_namesakes_apart():
         assert [row.title for row in rows] == names.split(), people
 
 
-def test_names_may_be_the_same_person_unless_their_remarks_differ():
+def test_equal_names_may_mean_the_same_person_unless_their_bracketed_remarks_differ():
     names = ["陈 明", "陈明(大)", "陈明（小）", "陈亮"]
     assert [may_be_same_person("陈明（大）", name) for name in names] == [True, True, False, False]
 

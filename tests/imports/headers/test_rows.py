@@ -51,7 +51,7 @@ def test_title_row_is_not_part_of_the_header():
     assert header_of("_ _ 入党|姓名 性别 时间 介绍人", "C1:D1") == "1-2 姓名|性别|入党 时间|入党 介绍人"
 
 
-def test_upper_header_spreads_right_only_in_sheets_without_merged_cells():
+def test_upper_header_extends_over_empty_cells_only_if_the_sheet_has_no_merges():
     text = "姓名 性别 入党 _ _ 备注 _|_ _ 介绍人 时间 地点 _ 其他"
     assert header_of(text) == "1-2 姓名|性别|入党 介绍人|入党 时间|入党 地点|备注|其他"
     assert "入党 时间" not in header_of(text, "A1:A2")

@@ -28,14 +28,14 @@ def test_unpivot_makes_a_row_of_each_filled_cell_under_a_value_header():
     assert melted(EventsImporter, "月份 活动一 活动2|1月 植树 慰问") == "月份 标题|1月 植树|1月 慰问"
 
 
-def test_unpivot_pairs_each_value_with_the_repeated_columns_after_it():
+def test_unpivot_gives_each_post_holder_the_phone_from_the_adjacent_column():
     assert (
         melted(PostsImporter, "支部 书记 电话 委员 电话 副书记 依据|东一 陆金 1 陆银 2 陆铜 甲")
         == "支部 电话 依据 姓名 职务|东一 1 甲 陆金 书记|东一 2 甲 陆银 委员|东一 甲 陆铜 副书记"
     )
 
 
-def test_unpivot_finds_value_headers_below_an_upper_level_or_a_remark():
+def test_unpivot_finds_value_headers_below_another_header_row_or_a_remark():
     assert (
         melted(PostsImporter, "支部 书记 委员 _|_ _ 组织 宣传|东一 陆金 陆银 陆铜", "A1:A2 B1:B2 C1:D1")
         == "支部 书记 委员|姓名 职务|东一 陆金 书记|东一 陆银 委员组织|东一 陆铜 委员宣传"
@@ -64,7 +64,7 @@ def test_table_whose_headers_only_resemble_values_is_not_unpivoted():
     assert not melted(PostsImporter, "", "A1:C1"), "an empty sheet may have merged cells"
 
 
-def test_unpivoted_cells_go_to_the_missing_column_that_parses_most_of_them():
+def test_unpivot_maps_cells_to_the_date_or_title_column_by_their_content():
     assert (
         melted(EventsImporter, "支部 支委会 党课|东一 3月5日 4月5日|东二 无 另定")
         == "支部 日期 主题|东一 3月5日 支委会|东一 4月5日 党课|东二 另定 党课"

@@ -10,7 +10,7 @@ from xiqiao.members.importing.posts_importer import PostsImporter
 from xiqiao.resources.lecturers.importer import LecturersImporter
 
 
-def test_state_column_leaves_out_a_row_with_a_single_finding():
+def test_row_excluded_by_its_state_column_gets_exactly_one_finding():
     assert reading(
         MembersImporter, "姓名 性别 党籍状态|陆金 女 正\u3000常|陆银 女 已转出|陆铜 女 积极分子|陆铁 女 —"
     ) == [
@@ -27,7 +27,7 @@ def test_state_column_leaves_out_a_row_with_a_single_finding():
     ]
 
 
-def test_end_word_leaves_out_a_row_unless_its_column_is_ignored():
+def test_departure_word_excludes_a_row_unless_its_column_is_ignored():
     text = "姓名 性别 配偶情况 其他（选填） 学历|陆金 女 已去世 _ 已转出|陆银 女 _ 退休，已去世|陆铜 女 _ _ _ 已除名"
     tables = tables_of(MembersImporter, text, columns={"学历": ""})
     assert lines_read(tables) == [
@@ -44,7 +44,7 @@ def test_end_word_leaves_out_a_row_unless_its_column_is_ignored():
     assert not tables_of(PostsImporter, "单位 姓名 职务 备注|东一 陆金 书记 已免职").rows[0].is_sound
 
 
-def test_word_of_leaving_makes_a_column_a_state_column_only_if_it_was_doubtful():
+def test_departure_word_turns_only_a_doubtful_column_into_a_state_column():
     tables = tables_of(MembersImporter, raw_sheet("姓名 性别 备注 组织|陆金 女 已去世 已转出|陆银 女", "D2:D3"))
     assert [(heading.key, heading.is_doubtful) for heading in tables.headings.values()][2:] == [
         ("note", False),
@@ -53,7 +53,7 @@ def test_word_of_leaving_makes_a_column_a_state_column_only_if_it_was_doubtful()
     assert [len(row.findings) for row in tables.rows] == [2, 1]
 
 
-def test_not_started_is_valid_only_in_a_state_column():
+def test_value_not_started_is_accepted_only_in_a_state_column():
     text = (
         "标题 日期 状态 备注 完成情况|甲 2027-3-1 未开始|乙 2027-3-2 已取消|丙 2027-3-3 _ 未开始|丁 2027-3-4 _ _ 未开始"
     )
@@ -71,7 +71,7 @@ def test_row_counts_as_struck_out_if_its_first_and_required_cells_are_struck():
     ]
 
 
-def test_title_or_sheet_name_about_non_members_leaves_out_its_rows():
+def test_rows_are_left_out_if_the_title_or_sheet_name_indicates_non_members():
     named = raw_sheet("姓名 性别|陆银 女", name="转出党员、积极分子")
     assert reading(MembersImporter, "入党积极分子名单|姓名 性别|陆金 女", named) == [
         "3 name=陆金 sex=female",
@@ -82,7 +82,7 @@ def test_title_or_sheet_name_about_non_members_leaves_out_its_rows():
     assert tables_of(LecturersImporter, "群众讲师|姓名 单位 课题|陆金 东一 家风").rows[0].is_sound
 
 
-def test_unusual_remarks_and_words_of_leaving_give_a_warning():
+def test_unusual_remarks_and_departure_words_give_a_warning():
     text = "姓名 性别 支部 备注 学历 配偶|陆金 女 走马 上山了 第三队 走了|陆银（桂城） 女 东一 退休 发展对象|陆铜 不详 东一 上山了"
     assert reading(MembersImporter, text) == [
         "2 name=陆金 sex=female branch=走马 note=上山了",

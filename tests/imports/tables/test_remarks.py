@@ -23,7 +23,7 @@ def test_only_unusual_remarks_are_doubtful():
     assert [remark for remark in OTHERS.split() if not find_doubtful_remark(remark, is_remark=True)] == []
 
 
-def test_remark_in_a_name_cell_is_detected_after_the_name():
+def test_remark_after_a_name_in_the_same_cell_is_detected():
     names = ["王明走了", "欧阳 丽华", "丁一平外嫁", "欧阳·买买提", "欧阳.买买提", "关四（桂城）", "关五（组长）"]
     assert [find_doubtful_remark(name, is_remark=True, is_name=True) for name in names] == [
         "王明走了",
@@ -36,7 +36,7 @@ def test_remark_in_a_name_cell_is_detected_after_the_name():
     ]
 
 
-def test_other_columns_are_doubtful_only_with_words_of_leaving():
+def test_cell_outside_a_remark_column_is_doubtful_only_if_it_has_a_departure_word():
     cells = ["桂城", "去了 广州", "退休\n待接收", "走访", "没有"]
     assert [find_doubtful_remark(cell, is_remark=False) for cell in cells] == ["", "去了广州", "退休\n待接收", "", ""]
     assert find_doubtful_remark("退休\n桂城", is_remark=True)

@@ -64,7 +64,7 @@ def test_unrecognised_section_heading_is_appended_to_the_unit_above():
     ]
 
 
-def test_event_list_heading_must_be_merged_or_supply_a_missing_column():
+def test_section_heading_in_an_event_list_must_be_merged_or_replace_a_missing_column():
     text = "活动 日期|东一党支部|植树 3月5日|第二季度|慰问群众|走访 4月5日|读书 5月5日"
     assert headings(EventsImporter, text, "A4:B4") == ["2 organiser=东一党支部"]
     text = "支部 活动 日期|东一党支部|_ 植树 3月5日|东二党支部|慰问群众"
@@ -95,7 +95,7 @@ def test_section_heading_fills_empty_cells_until_a_higher_heading():
     assert (lines_read(tables), tables.headings[SECTIONS].key) == (["3 name=陆金 sex=female"], "")
 
 
-def test_former_members_section_ends_at_the_next_branch_only_if_inside_a_branch():
+def test_former_members_subsection_ends_at_the_next_branch_but_a_top_section_does_not():
     for text, expected in {
         "已转出党员名单|姓名 性别|东一党支部|陆金 女|东二党支部|陆银 女": [False, False],
         "党员名册|已转出党员|姓名 性别|陆金 女|东二党支部|陆银 女": [False, False],

@@ -74,7 +74,7 @@ def test_rows_without_a_party_post_are_skipped_and_a_warning_lists_other_posts()
     ]
 
 
-def test_ambiguous_cell_is_asked_about_for_all_rows_or_row_by_row():
+def test_question_about_ambiguous_cells_can_be_answered_for_all_rows_or_row_by_row():
     rows = [(1, False, ["姓名", "性别", "出生年月"]), (2, False, ["陆金", "女", 1972.1])]
     sheet, question = raw_sheet("", rows=rows), "出生年月里 1972.1 这样的，是1月还是10月？"
     assert reading(MembersImporter, sheet) == [
@@ -157,7 +157,7 @@ def test_yearless_excel_date_uses_its_stored_year_only_as_a_fallback():
         ]
 
 
-def test_row_title_is_the_name_or_else_the_unit_the_bad_cell_or_the_row_number():
+def test_row_title_falls_back_from_name_to_unit_to_invalid_cell_to_row_number():
     values = {"unit": "丁", "title": "丙", "short_name": "乙", "name": "甲"}
     row = Row("东一", 7, values, [RowFinding(ERROR, "东一"), RowFinding(ERROR, "东一", cell_text="戊")])
     for key in reversed([*values]):
@@ -165,7 +165,7 @@ def test_row_title_is_the_name_or_else_the_unit_the_bad_cell_or_the_row_number()
     assert (row.title, Row("东一", 7, {}).title) == ("戊", "第7行")
 
 
-def test_row_is_marked_as_asked_only_if_every_error_has_a_question():
+def test_row_awaits_an_answer_only_if_each_of_its_errors_has_a_question():
     def row(*levels, **asks):
         return Row("东一", 2, {}, [RowFinding(level, "东一") for level in levels], asks=asks)
 

@@ -38,7 +38,7 @@ def test_a_sheet_that_lacks_columns_gets_one_finding():
     ]
 
 
-def test_sheet_name_supplies_the_unit_unless_a_title_or_column_might():
+def test_sheet_name_supplies_the_unit_only_if_no_title_or_column_could_name_it():
     for text, units in {
         "姓名 职务|陆金 书记": ["东一"],
         "单位：东二|姓名 职务|陆金 书记": ["东二"],
@@ -56,7 +56,7 @@ def test_currency_unit_of_a_header_overrides_that_of_the_title():
     assert (row.values["planned"].strip(), row.values["spent"].strip()) == ("50000.00", "6.00")
 
 
-def test_cells_below_one_header_are_joined():
+def test_cells_of_columns_that_share_a_header_are_joined():
     assert reading(
         MembersImporter,
         "姓名 性别 备注 备注2 备注3 电话 电话|陆金 女 退休 退休 务农 86880001 13900000001|陆银 女 _ 务农",

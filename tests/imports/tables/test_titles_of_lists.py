@@ -40,12 +40,12 @@ def test_meeting_register_takes_its_unit_from_the_title_file_or_sheet_name(take_
     assert register(take_in, REGISTER, sheet="东一") == KNOWN
 
 
-def test_unknown_unit_of_a_meeting_register_is_asked_once(take_in):
+def test_import_asks_once_for_the_unknown_unit_of_a_meeting_register(take_in):
     assert register(take_in, REGISTER)[0] == ["“Sheet1”是哪个单位的名单？"]
     assert register(take_in, REGISTER, name="东九党支部三会一课.xlsx")[0] == ["东九党支部"]
 
 
-def test_meeting_kind_comes_from_the_file_name_or_topic_or_is_asked(take_in):
+def test_import_asks_for_the_meeting_kind_unless_the_file_name_or_topic_gives_it(take_in):
     rows = "日期 内容|2025-3-5 研究计划"
     assert register(take_in, rows, name="东一党支部支委会记录.xlsx") == ([], ["东一 支委会"])
     assert register(take_in, "东一党支部三会一课", rows)[0] == ["表里没有类别，都是？"]
