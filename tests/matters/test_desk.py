@@ -27,7 +27,7 @@ from xiqiao.matters.models import Track
 from xiqiao.meetings.duties.periods import Period
 
 
-def test_holders_desk_shows_one_matter_by_title_and_several_as_a_count(visitor, in_db, matter):
+def test_desk_shows_one_pending_matter_by_title_and_several_as_a_count(visitor, in_db, matter):
     wen, title = visitor("wen"), in_db(lambda: load(matter).title)
     desk = wen.open("/")
     assert f"待受理：{title}" in desk

@@ -32,7 +32,7 @@ from xiqiao.matters.workflow.actions import update_deadline
 pytestmark = pytest.mark.usefixtures("context")
 
 
-def test_on_time_figure_counts_answers_by_deadline_and_cites_only_codes():
+def test_on_time_figure_is_the_share_of_due_reports_answered_by_their_deadline():
     answered()
     late = accepted(reported())
     late.due_on = ago(1)

@@ -33,7 +33,7 @@ def test_merger_moves_open_matters_and_leaves_finished_ones():
     assert paused.unit == paused.holder == paused.responsible == new
 
 
-def test_merger_does_not_give_a_village_its_own_direct_reports():
+def test_merger_returns_direct_reports_about_the_merged_village_to_the_town():
     """The neighbours had it to do, and are one with the village now: open or done, it is the town's again."""
     village, neighbours = unit("樵泰社区"), unit("山根社区")
     past = {"at": "樵泰社区", "is_direct": True}

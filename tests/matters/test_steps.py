@@ -105,7 +105,7 @@ FOUR = ("voting.village_proposal", "voting.village_consultation", "voting.villag
         (Track.COOPERATIVE, decided("text", "notice", "notice"), ["村党组织审议", "户代表会议决议"]),
     ],
 )
-def test_omitted_step_names_lists_the_required_steps_that_a_decision_lacks(track, way, left_out):
+def test_omitted_step_names_are_the_required_steps_that_a_decision_lacks(track, way, left_out):
     assert omitted_step_names(track, way) == left_out
 
 
@@ -169,7 +169,7 @@ def test_step_date_must_lie_between_the_dates_of_its_neighbours():
     assert next_deadline_start(matter, step, march(25)) == march(22), "a later step is done"
 
 
-def test_undone_step_proposes_its_previous_date_when_reentered():
+def test_date_of_an_undone_step_is_proposed_when_the_step_is_entered_again():
     matter, step = with_a_gap()
     matter.steps.append(Step(id=9, name="办理（已撤回）", entry="event.note", done_on=FRIDAY))
     assert proposed_day(matter, step, MONDAY) == FRIDAY

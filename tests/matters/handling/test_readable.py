@@ -46,6 +46,6 @@ def test_author_and_text_of_a_step_depend_on_the_reader(values, for_holder, for_
         (HOLDER, Track.VILLAGE, False, "", "村口", (False, False, "")),
     ],
 )
-def test_the_description_of_a_matter_is_whole_masked_or_hidden(reader, track, is_listed, text, place, expected):
+def test_reader_sees_a_full_or_masked_matter_description_or_none(reader, track, is_listed, text, place, expected):
     matter = Matter(track=track, text=text, place=place, responsible=Unit() if is_listed else None)
     assert (reader.has_report(matter), reader.has_content(matter), reader.description(matter)) == expected

@@ -120,7 +120,7 @@ def test_dropped_matter_has_no_step_form_and_echoes_text_from_a_stale_page(visit
     assert "这件事不再办理" in visitor("wen").post(f"{action}/record", on=today())
 
 
-def test_a_wrong_answer_is_taken_back_by_the_unit_that_gave_it(visitor, in_db):
+def test_wrong_answer_can_be_undone_only_by_the_unit_that_gave_it(visitor, in_db):
     receipt = in_db(lambda: receipt_url(done(accepted(reported(), unit("东一")), "下水道通了。", by="feng")))
     feng, wen, address = visitor("feng"), visitor("wen"), "/matters/1/taking-back"
     assert [address in person.open("/matters/1") for person in (feng, wen)] == [True, False]
@@ -130,7 +130,7 @@ def test_a_wrong_answer_is_taken_back_by_the_unit_that_gave_it(visitor, in_db):
     assert "下水道通了。" not in visitor().open(receipt)
 
 
-def test_report_returned_by_another_village_can_be_handed_to_it_again(visitor, in_db, matter):
+def test_report_can_be_reassigned_to_the_village_that_returned_it(visitor, in_db, matter):
     wen, address = visitor("wen"), f"/matters/{matter}"
     page = wen.open(address)
     assert "现在由樵东村承办" in visitor("feng").post(f"{address}/steps/1")
@@ -146,7 +146,7 @@ def test_report_returned_by_another_village_can_be_handed_to_it_again(visitor, i
     assert in_db(lambda: load(matter).holder_id) == 6
 
 
-def test_village_handling_another_villages_report_can_see_the_reporter(visitor, in_db, matter):
+def test_village_can_see_the_reporter_of_a_report_assigned_from_another_village(visitor, in_db, matter):
     in_db(lambda: accepted(load(matter), unit("樵西村")))
     wen, jie, address = visitor("wen"), visitor("jie"), f"/matters/{matter}"
     assert "陈大妈" in jie.post(f"{address}/reporter")
@@ -204,7 +204,7 @@ def test_unavailable_action_is_hidden_and_is_refused_if_sent_from_a_stale_page(v
         assert "现在不能" in wen.submit(before, address, status=409, text="等配件", days="1"), act
 
 
-def test_stale_form_does_not_reveal_the_reporters_objection_text(visitor, in_db, matter):
+def test_stale_form_does_not_reveal_the_text_of_an_objection(visitor, in_db, matter):
     in_db(lambda: accepted(load(matter), unit("东一")))
     wen, address = visitor("wen"), f"/matters/{matter}/extension"
     old_page = wen.open(address)
@@ -251,7 +251,7 @@ def test_matter_forms_are_prefilled_with_stored_values(app, context):
         assert AcceptForm.stored_values(matter)["shows_files"]
 
 
-def test_text_entered_with_each_act_appears_on_the_matter_page(visitor, in_db):
+def test_text_entered_with_each_action_appears_on_the_matter_page(visitor, in_db):
     in_db(answered)
     wen = visitor("wen")
     for act in ("extension", "skipping", "reopening", "note", "closing"):

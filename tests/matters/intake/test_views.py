@@ -12,7 +12,7 @@ from xiqiao.matters.reports.actions import reporter_account
 from xiqiao.matters.reports.photographs import photograph_values
 
 
-def test_report_unit_defaults_to_the_users_branch_then_account_unit_then_town(visitor, in_db):
+def test_report_unit_falls_back_from_member_branch_to_account_unit_to_town(visitor, in_db):
     with in_db:
         account("hebo").unit = unit("西一")
         account("axi").unit = None
@@ -23,7 +23,7 @@ def test_report_unit_defaults_to_the_users_branch_then_account_unit_then_town(vi
             assert load(key).unit.short_name == name
 
 
-def test_new_matter_forms_preselect_the_own_unit_and_the_chosen_list_item(visitor):
+def test_new_matter_forms_preselect_the_unit_of_the_user_and_the_chosen_list_item(visitor):
     for login, path, field, value in cases("""
         feng | /matters/new                       | unit_id   | 4
         lin  | /matters/new                       | unit_id   |
@@ -32,7 +32,7 @@ def test_new_matter_forms_preselect_the_own_unit_and_the_chosen_list_item(visito
         assert visitor(login).open(path).form(path.partition("?")[0])["fields"][field] == value, login
 
 
-def test_report_sent_under_another_name_stays_linked_to_the_members_account(visitor, in_db):
+def test_report_sent_under_another_name_stays_linked_to_the_account_that_sent_it(visitor, in_db):
     visitor("hebo").fill_in(
         "/matters/new", text="井盖松了", name="何伯", phone="13900001111", photo=(io.BytesIO(photograph()), "井盖.jpg")
     )
@@ -60,7 +60,7 @@ def test_new_matter_page_says_who_does_the_first_step(visitor):
         assert words in wen.open(wen.fill_in(f"/matters/new/{track}", unit_id=3, title="修桥", text="桥太窄").location)
 
 
-def test_matter_created_from_a_task_uses_the_typed_text_instead_of_the_tasks(visitor, in_db):
+def test_matter_created_from_a_task_uses_the_typed_text_instead_of_the_task_text(visitor, in_db):
     with in_db:
         address = f"/tasks/{task_given('东一').id}/matter"
     feng = visitor("feng")

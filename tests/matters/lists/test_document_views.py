@@ -20,7 +20,7 @@ from xiqiao.matters.models import MatterState, Track
 from xiqiao.matters.queries import public_decisions
 
 
-def test_members_can_read_the_notices_of_their_villages_decisions(visitor, in_db):
+def test_members_can_read_the_decision_notices_of_their_own_village(visitor, in_db):
     decision = in_db(lambda: finished().id)
     in_db(lambda: begun(title="还没有定的事"))
     in_db(lambda: rated(done(accepted(reported(), title="还没有定的事"))))
@@ -116,7 +116,7 @@ def test_default_tracks_have_the_expected_holders_deadlines_and_skip_rules(conte
         assert ", ".join(rows).replace(" no", "") == steps
 
 
-def test_public_decisions_lists_village_and_cooperative_decisions_newest_first(context):
+def test_public_decisions_of_village_and_cooperative_are_listed_newest_first(context):
     decisions = [begun(Track.COOPERATIVE, at="东二", listed_as="社1"), begun()]
     for days, matter in enumerate(decisions):
         matter.state, matter.ended_on = MatterState.DONE, ago(days)

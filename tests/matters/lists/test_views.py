@@ -53,7 +53,7 @@ def test_list_shows_the_text_of_a_new_report_only_to_its_holder(visitor, matter)
     assert ">东一，" in visitor("ji").open("/matters")
 
 
-def test_the_list_and_its_workbook_begin_with_the_nearest_deadline(visitor, in_db, matter):
+def test_exported_matter_list_is_sorted_by_nearest_deadline(visitor, in_db, matter):
     in_db(lambda: (rejected(answered()), rated(done(rejected(answered()))), begun(Track.FUNDED, listed_as="")))
     wen = visitor("wen")
     assert wen.open("/matters?state=all").html.count(">不满意<") == 1
@@ -113,7 +113,7 @@ def test_invalid_report_form_keeps_the_callers_name_visible(visitor, in_db):
     assert in_db(lambda: load(1).origin) == MatterOrigin.CALL
 
 
-def test_only_the_holder_of_a_matter_learns_who_called(visitor):
+def test_only_the_holder_of_a_matter_can_see_the_name_of_the_caller(visitor):
     feng = visitor("feng")
     address = feng.fill_in("/matters/new", text="井盖松了", name="佘赛花", phone="13988887777").location
     page = feng.open(address)
@@ -139,7 +139,7 @@ def test_clerk_can_report_for_a_caller_if_the_branch_has_no_groups(visitor, in_d
     assert in_db(lambda: (load(1).origin, load(1).report.phone)) == (MatterOrigin.CALL, "")
 
 
-def test_task_becomes_a_matter_once_and_criticism_is_not_prefilled(visitor, in_db):
+def test_task_can_be_turned_into_a_matter_only_once(visitor, in_db):
     task = in_db(lambda: task_given("东一").id)
     feng = visitor("feng")
     address = f"/tasks/{task}/matter"

@@ -51,7 +51,7 @@ def bulletin_text(project, month):
     return str(bulletin(month, today(), [snapshot_today(project)], ""))
 
 
-def test_responsible_unit_holds_a_project_until_the_office_evaluates_it():
+def test_project_passes_from_the_responsible_unit_to_the_office_for_evaluation():
     project = planned()
     assert (project.holder.short_name, project.stage, project.due_on) == ("樵东村", "完成设计", soon(30))
     project = done(done(project, ""), "")
@@ -89,7 +89,7 @@ def test_undone_milestone_is_open_again():
     assert (project.stage, project.responsible, [step for step in project.steps if step.until]) == ("定责", None, [])
 
 
-def test_backdated_progress_report_is_compared_with_the_values_of_its_date(person):
+def test_backdated_progress_report_is_compared_with_the_values_as_of_that_date(person):
     project = planned()
     for days, spent in ((-1, 260_000), (-3, 260_000), (0, 260_000), (-1, 180_000)):
         report_progress(project, text="", spent=Decimal(spent), problem="", on=soon(days), edit=edit(project))
@@ -127,7 +127,7 @@ def test_projects_are_sorted_by_number_and_milestones_by_date(person):
     assert (first.stage, [step.name for step in snapshots[0].milestones]) == ("勘查", ["勘查", "完工验收"])
 
 
-def test_invalid_or_unexplained_plan_is_refused():
+def test_plan_is_refused_if_it_has_invalid_dates_or_is_changed_without_a_reason():
     project = chosen()
     assert "早于开始日期" in refusal(plan, project, [], last=-1)
     plan(project, [], last=0, reason="")

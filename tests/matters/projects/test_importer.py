@@ -40,7 +40,7 @@ def projects():
     return db.session.scalars(found, execution_options={"populate_existing": True}).unique().all()
 
 
-def test_leading_unit_in_a_cell_with_several_becomes_responsible(context):
+def test_lead_unit_becomes_responsible_if_a_cell_names_several_units(context):
     rows = [["项目名称", "责任单位", "完成时限"], ["东头路灯", "樵西村（配合）、樵泰社区（牵头）", f"{YEAR}年12月"]]
     cells = "、", "樵泰社区和樵西村", "配合：樵西村\n牵头单位：樵泰社区"
     row, other, *more = staged_rows(take_in(*rows, *([f"路灯{cell}", cell] for cell in cells)))
@@ -91,7 +91,7 @@ def test_project_imported_as_finished_before_its_deadline_ends_today(person):
     assert projects_on(person("lin"), today())[0]
 
 
-def test_separate_columns_of_money_and_result_are_stored(context):
+def test_funding_source_spending_and_status_are_imported_from_their_own_columns(context):
     head = ["项目名称", "责任单位", "建设内容", "资金来源", "实际支出", "完成情况"]
     confirmed(take_in(head, ["路灯", "樵东村", "换灯", "村集体", "2万元", "已完成"]))
     (project,) = projects()
@@ -100,7 +100,7 @@ def test_separate_columns_of_money_and_result_are_stored(context):
     assert (sheet.source, sheet.spent) == ("村集体", 20_000)
 
 
-def test_money_cell_is_parsed_with_the_unit_of_its_header():
+def test_money_cell_is_parsed_in_the_currency_unit_of_its_header():
     read = money_below("资金")
     assert read("无") is None
     for header, cell, *parts in cases("""
@@ -145,7 +145,7 @@ def test_is_finished_recognises_only_words_for_full_completion():
     assert list(filter(is_finished, f"{finished} {running}".split(" "))) == finished.split()
 
 
-def test_preview_shows_each_projects_end_date_or_flags_an_unreadable_one(context):
+def test_preview_shows_the_end_date_of_each_project_and_flags_unreadable_dates(context):
     rows = [["路灯", "樵东村", "第三季度", "10月 完工"], ["水沟", "樵东村", "看天气", ""]]
     rows.append(["饭堂", "樵东村", f"{YEAR}年3月至{YEAR + 2}年底", ""])
     quarter, unread, long = staged_rows(take_in(["项目名称", "责任单位", "完成时限", "里程碑"], *rows))
@@ -263,7 +263,7 @@ def test_imported_milestones_can_span_two_years_and_are_ticked_individually(cont
     ]
 
 
-def test_one_invalid_or_out_of_period_line_discards_all_milestones():
+def test_all_milestones_are_discarded_if_one_is_invalid_or_outside_the_period():
     first = date(2026, 3, 1)
     for text, last_year, days in (("3.1 开工;9.1 验收", 2027, 2), ("2.1 设计", 2026, 0), ("3.1 开工;待定", 2026, 0)):
         milestones = parse_milestones(text, since=first, until=date(last_year, 12, 31), year=2026, today=first)

@@ -58,7 +58,7 @@ def test_parse_milestone_reads_common_date_formats(line, day):
 
 @pytest.mark.parametrize("day", ["2026-06-30 ", "6月底 ", "6月30日前 "])
 @pytest.mark.parametrize("name", ["前期设计", "日间照料中心开工", "3个村通水", "1号楼封顶", "长" * 20])
-def test_milestone_date_does_not_consume_the_start_of_its_name(day, name):
+def test_parse_milestone_keeps_the_whole_name_when_it_directly_follows_the_date(day, name):
     assert parse_milestone(f"{day}{name}", TODAY) == (date(2026, 6, 30), name)
 
 

@@ -30,7 +30,7 @@ def open_milestones(key):
         (date(2027, 10, 30), date(2028, 3, 31), date(2027, 10, 30)),
     ],
 )
-def test_date_without_a_year_is_its_first_occurrence_after_the_start(start, design, building):
+def test_date_without_a_year_gets_the_earliest_year_that_puts_it_after_the_start(start, design, building):
     for typed_on in (start, date(2026, 1, 1), date(2030, 1, 1)):
         days = [parse_milestone(line, typed_on, since=start)[0] for line in ("3月 设计", "10月30日 竣工")]
         assert days == [design, building]
@@ -58,7 +58,7 @@ def test_milestones_typed_around_new_year_fall_in_the_new_year(typed_on):
     assert parse_period("2027年12月31日", 2026, date(2026, 7, 1))[0] == date(2026, 1, 1)
 
 
-def test_milestone_whose_inferred_year_breaks_the_order_needs_a_year():
+def test_milestone_needs_an_explicit_year_if_the_inferred_one_breaks_the_date_order():
     start = date(2026, 12, 27)
     period = {"since": start, "until": date(2027, 12, 31)}
     with pytest.raises(ValueError, match="2026年12月31日，比上一行还早"):
@@ -95,7 +95,7 @@ def test_plan_ending_in_2027_gets_2027_dates_whenever_it_is_typed(typed_on):
     assert plan == [(date(2027, 3, 31), "设计"), (date(2027, 10, 30), "竣工")]
 
 
-def test_spring_start_typed_in_july_needs_a_year(visitor, in_db, monkeypatch):
+def test_march_start_date_typed_in_july_needs_an_explicit_year(visitor, in_db, monkeypatch):
     year = today().year + 1
     stop_clock(monkeypatch, at_hour(date(year, 7, 1), 10))
     key = in_db(lambda: chosen().id)
@@ -103,7 +103,7 @@ def test_spring_start_typed_in_july_needs_a_year(visitor, in_db, monkeypatch):
     assert f"会算作{year + 1}年3月1日" in page
 
 
-def test_december_plan_needs_a_year_for_a_milestone_before_its_start(visitor, in_db, monkeypatch):
+def test_plan_typed_in_december_asks_for_the_year_of_a_march_milestone(visitor, in_db, monkeypatch):
     year = today().year + 1
     stop_clock(monkeypatch, at_hour(date(year, 12, 27), 10))
     lin, key = visitor("lin"), in_db(lambda: chosen().id)
@@ -121,7 +121,7 @@ def test_imported_milestone_before_the_start_needs_an_explicit_year():
     assert parse_milestones("2026年3月 设计", **period) == [("2026-03-31", "设计", False)]
 
 
-def test_project_is_listed_from_its_start_year_without_changing_past_bulletins(visitor, in_db, monkeypatch):
+def test_project_appears_in_year_lists_from_its_start_year_onwards(visitor, in_db, monkeypatch):
     def named(title):
         project = chosen()
         project.title = title

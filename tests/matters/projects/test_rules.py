@@ -51,7 +51,7 @@ def project(*steps, starts_on="2026-03-10"):
         ([goal(JUNE), entry("event.dropped", JULY), entry("event.reopened", TODAY)], TODAY, LATE),
     ],
 )  # fmt: skip
-def test_project_state_on_a_date_follows_from_its_steps_at_that_time(steps, on, state):
+def test_project_snapshot_derives_the_state_from_the_steps_done_by_that_date(steps, on, state):
     assert project_snapshot(project(*steps), on, TODAY).state is state
 
 

@@ -49,7 +49,7 @@ def choose_and_plan(lin, **fields):
     enter(lin, 2, goal="新增 80 个车位", ends_on=soon(60), lines=milestones, planned="12.5万", **fields)
 
 
-def test_proposed_report_becomes_a_candidate_in_this_years_projects(visitor, in_db, candidate):
+def test_report_proposed_as_a_project_is_listed_as_a_candidate_this_year(visitor, in_db, candidate):
     lin, wen = visitor("lin"), visitor("wen")
     with in_db:
         load(2).begun_on = date(2020, 1, 1)
@@ -219,7 +219,7 @@ def test_project_list_has_all_columns_and_no_reporter_name_or_phone(visitor, in_
     assert PHONE not in told
 
 
-def test_phones_in_the_place_and_in_steps_are_masked_for_other_readers(visitor, in_db):
+def test_phone_numbers_in_project_place_and_steps_are_masked_for_read_only_users(visitor, in_db):
     with in_db:
         project = begun(Track.PROJECT, listed_as="")
         project.place = f"村口，找{PHONE}"

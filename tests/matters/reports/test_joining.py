@@ -55,7 +55,7 @@ def test_direct_report_can_be_joined_only_to_another_direct_report(context, pers
     assert [accepted(reported(at="西一"), unit("樵东村"))] == similar_reports(village, person("wen")), "of one holder"
 
 
-def test_village_holding_a_direct_report_cannot_see_reporters_of_joined_reports(visitor, in_db):
+def test_village_cannot_see_the_reporters_joined_to_its_direct_report(visitor, in_db):
     with in_db:
         own = reported(is_direct=True)
         joined(reported(name="李伯", is_direct=True), own)
@@ -89,7 +89,7 @@ def test_likeness_is_measured_relative_to_the_shorter_text():
     assert [likeness(text, "村口的路灯不亮了") for text in ("路灯", "路灯坏", "路灯不亮")] == [0, 0.5, 1]
 
 
-def test_each_joined_reporter_reads_and_rates_the_answer_on_their_own_receipt(visitor, in_db):
+def test_reporters_of_joined_reports_rate_the_answer_on_their_own_receipts(visitor, in_db):
     with in_db:
         receipt, theirs = receipt_url(done(accepted(reported()), "明天换灯泡。")), receipt_url(accepted(reported()))
     villager, rating = visitor(), f"{receipt}/rating"
@@ -127,7 +127,7 @@ def test_holder_sees_all_joined_reporters_but_not_their_receipt_codes(visitor, i
     assert not [code for code in codes if code in shown]
 
 
-def test_joining_keeps_the_accepted_report_and_links_to_the_other(visitor, in_db, matter):
+def test_joining_merges_a_new_report_into_the_accepted_one(visitor, in_db, matter):
     own, wen = in_db(lambda: accepted(reported(), unit("东一")).id), visitor("wen")
     assert "村口的路灯不亮（在办" in wen.open(f"/matters/{matter}"), "it is proposed as the same"
     assert "可能说的是同一件事" not in visitor("chen").open(f"/matters/{matter}"), "he only reads"

@@ -48,7 +48,7 @@ LINES = [
 ]
 
 
-def test_proposed_title_uses_only_words_from_the_offices_word_lists(context):
+def test_proposed_title_uses_only_words_from_the_configured_word_lists(context):
     for place, text, line in LINES:
         assert proposed_title(Matter(unit=unit("东一"), text=text, place=place)) == line, (place, text)
 

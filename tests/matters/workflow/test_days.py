@@ -24,7 +24,7 @@ from xiqiao.matters.workflow.side_actions import extend
 pytestmark = pytest.mark.usefixtures("context")
 
 
-def test_notice_opinions_are_due_a_working_day_after_its_end_or_its_late_entry():
+def test_notice_step_is_due_a_working_day_after_the_notice_period_or_after_a_late_entry():
     for days_ago in (0, 30):
         matter = posted(funded(30), days_ago=days_ago)
         until = next_step(matter.steps).until
@@ -70,7 +70,7 @@ def test_notice_can_be_closed_on_its_last_day_without_a_reason():
     assert (notice.remark, notice.text) == ("无", "拟修文化楼")
 
 
-def test_forwarding_text_gives_the_last_working_day_and_is_empty_once_dropped(monkeypatch):
+def test_forwarding_text_names_the_last_working_day_before_the_deadline(monkeypatch):
     matter = accepted(reported())
     matter.due_on = date(2126, 12, 23)
     monkeypatch.setattr("xiqiao.matters.reports.texts.today", lambda: date(2126, 12, 20))

@@ -51,7 +51,7 @@ def test_decision_list_determines_the_kind_of_vote_and_the_notice_period(monkeyp
     assert begun(listed_as="").steps[3].entry == "voting.representatives"
 
 
-def test_notice_lasts_for_the_period_of_its_matter_and_ends_on_the_last_day():
+def test_notice_period_is_taken_from_the_matter():
     matter = funded()
     matter.notice_days = 20
     step = next_step(posted(matter).steps)

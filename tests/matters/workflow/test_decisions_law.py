@@ -71,7 +71,7 @@ def test_open_matter_keeps_the_old_majority_rule_and_shows_a_warning(visitor, in
     assert in_db(lambda: majority_warning(dropped(load(keys[0])))) == ""
 
 
-def test_customised_decision_list_stays_and_outdated_lines_get_a_warning(context):
+def test_customised_decision_list_is_used_but_an_outdated_majority_gets_a_warning(context):
     lines = [[*line[:5], "voting.representatives", *line[6:]] for line in FIRST_DECISIONS]
     lines[4][2] = "购买办公用品"
     set_rule(DECISION_LIST, lines)
@@ -99,7 +99,7 @@ def test_notice_and_form_print_all_votes(context, figures, printed):
     assert facts["计票依据"] == f"赞成{figures.in_favour}票，超过实到40人的半数（需21票），通过。"
 
 
-def test_the_papers_of_a_community_name_its_residents_and_not_villagers(context):
+def test_community_papers_say_residents_instead_of_villagers(context):
     matter = voted(before_assembly("村3"), Figures(45, 40, in_favour=40))
     matter.unit = unit("樵乐社区")
     papers = form_papers(matter)
@@ -115,7 +115,7 @@ def test_step_without_stored_vote_counts_prints_its_original_sentence(context):
     assert (results_on_form(matter)[3], notice_text(matter).endswith(f"村民代表会议，{sentence}")) == (sentence, True)
 
 
-def test_vote_from_a_record_copies_its_counts_and_detects_a_correction(context):
+def test_vote_copied_from_a_record_becomes_invalid_when_its_counts_are_corrected(context):
     matter, meeting = meeting_held(consulted(), against=1)
     (vote,) = meeting.votes
     matter = taken_over(matter, vote)

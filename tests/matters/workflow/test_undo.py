@@ -119,7 +119,7 @@ def test_steps_of_a_report_can_be_undone_one_by_one():
 
 
 @pytest.mark.parametrize("said", [Satisfaction.SATISFIED, Satisfaction.DISSATISFIED])
-def test_rating_is_undone_only_by_its_author_and_with_its_consequences(said):
+def test_undoing_a_rating_returns_the_matter_to_the_rating_step(said):
     matter = rated(answered(), said)
     assert offered(matter, "lin") == []
     matter = taken_back(matter)
@@ -173,7 +173,7 @@ def test_votes_answers_and_proposals_cannot_be_rewritten():
     assert rewritable_steps(proposed, account("wen")) == []
 
 
-def test_a_namesake_in_another_unit_cannot_take_back_a_step():
+def test_namesake_in_another_unit_cannot_undo_a_step():
     matter = accepted(reported())
     account("feng").name = account("wen").name
     assert (offered(matter, "wen"), offered(matter, "feng")) == (["受理"], [])
@@ -195,7 +195,7 @@ def test_undo_is_not_offered_after_returning_separating_replanning_or_dropping()
         assert not offered(matter, "lin"), matter
 
 
-def test_a_step_that_was_taken_back_keeps_its_extended_deadline():
+def test_undone_step_keeps_its_extended_deadline():
     matter = done(begun(Track.FUNDED))
     extend(matter, 2, "等材料", edit(matter))
     due = matter.due_on
