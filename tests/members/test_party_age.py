@@ -61,7 +61,7 @@ def test_party_age_start_follows_the_rules_in_force_at_joining(joined, confirmed
         ("", "2026-11-23", None),
     ],
 )
-def test_party_age_is_full_years_by_the_calendar(start, on, years):
+def test_party_age_counts_completed_years(start, on, years):
     assert party_age(partial(start), date.fromisoformat(on)) == years
 
 
@@ -92,7 +92,7 @@ def test_approximate_start_date_gives_an_approximate_party_age_text(start, words
         ("", None, None),
     ],
 )
-def test_probation_ends_one_year_after_joining_or_on_the_extended_day(joined, extended, end):
+def test_probation_ends_one_year_after_joining_unless_it_is_extended(joined, extended, end):
     assert probation_ends(partial(joined), extended) == end
 
 
@@ -121,7 +121,7 @@ def test_plausible_dates_get_no_warning(joined, confirmed):
     assert joining_warnings(partial(joined), partial(confirmed)) == []
 
 
-def test_the_medal_needs_fifty_years_on_the_first_of_july():
+def test_medal_requires_a_party_age_of_fifty_on_july_first():
     starts = partial("1976-07-01"), partial("1976-07-02")
     assert [is_fifty_years_candidate(start, 2026) for start in starts] == [True, False]
     assert [fifty_years_in(start) for start in starts] == [2026, 2027]

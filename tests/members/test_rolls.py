@@ -78,7 +78,7 @@ def marks_of(line):
 
 
 @pytest.mark.parametrize(("case", "facts", "marks", "reason", "source"), CASES, ids=[case[0] for case in CASES])
-def test_roll_line_has_the_expected_rights_and_reason(case, facts, marks, reason, source):
+def test_member_on_a_roll_has_the_expected_rights_and_reason(case, facts, marks, reason, source):
     assert_line(line_of(facts), marks, reason, source)
 
 
@@ -150,7 +150,7 @@ def test_roll_at_a_meeting_applies_only_decisions_that_were_already_taken(case, 
     assert_line(line_of(facts, at_meeting=True), marks, reason, source)
 
 
-def test_guest_votes_unless_a_decided_fact_removes_the_right():
+def test_guest_may_vote_unless_a_fact_already_in_effect_removes_the_right():
     punished = decided(K.DISCIPLINARY_PROBATION, "2026-06-01", consent="2026-06-10")
     for facts, decided_by, reason in [
         ([punished], "2026-06-09", ""),
@@ -161,7 +161,7 @@ def test_guest_votes_unless_a_decided_fact_removes_the_right():
         assert why_no_vote(facts, DAY, d(decided_by), is_guest=True) == reason
 
 
-def test_guest_stays_after_a_death_or_at_two_hosts_are_not_contradictions():
+def test_being_a_guest_after_death_or_at_two_branches_is_not_a_contradiction():
     stays = [fact(kind, "2026-06-01", unit=key) for kind in (K.HOSTED, K.PARTICIPATION) for key in (HERE, OTHER)]
     assert not list(contradictions([fact(K.DIED, "2026-05-01"), fact(K.GROUP, "2026-06-01"), *stays], None))
 
@@ -184,7 +184,7 @@ def test_fact_entered_after_the_roll_day_marks_the_roll_as_corrected():
     assert not line_of([here(until="2026-06-01"), fact(K.DIED, "2025-01-01", entered_at=ENTERED_LATER)])
 
 
-def test_late_first_entry_does_not_mark_the_roll_corrected_but_withdrawing_it_does():
+def test_roll_is_marked_as_corrected_by_a_late_withdrawal_but_not_a_late_first_entry():
     stay, joining, confirmation = (replace(one_fact, entered_at=ENTERED_LATER) for one_fact in FULL)
     first, corrected = line_of((stay, joining, confirmation)), line_of((stay, joining, superseded(confirmation)))
     assert [(line.is_entitled, line.is_corrected) for line in (first, corrected)] == [(True, False), (False, True)]
@@ -194,7 +194,7 @@ def superseded(one_fact, at=datetime(2026, 8, 1, tzinfo=UTC)):
     return replace(one_fact, superseded_at=at)
 
 
-def test_correcting_a_members_branch_marks_both_rolls_as_corrected():
+def test_correcting_the_branch_of_a_member_marks_both_rolls_as_corrected():
     wrong = superseded(here())
     facts = (wrong, replace(here(unit=OTHER), entered_at=wrong.superseded_at), joined(), confirmed())
     left, gained = line_of(facts), line_of(facts, unit_ids={OTHER})
@@ -204,7 +204,7 @@ def test_correcting_a_members_branch_marks_both_rolls_as_corrected():
     assert not line_of(facts, unit_ids={HERE, OTHER}).is_corrected, "the 总支 counts the person all the same"
 
 
-def test_adding_a_members_unknown_past_does_not_mark_old_rolls_as_corrected():
+def test_adding_a_previously_unknown_affiliation_does_not_mark_old_rolls_as_corrected():
     """Of 2010 nothing was known that evening; who belonged is entered for the first time, and then corrected."""
     on = d("2010-06-15")
     past = fact(K.AFFILIATION, "2010-01-01", "2010-12-31", HERE, entered_at=ENTERED_LATER)
@@ -221,7 +221,7 @@ def test_totals_count_expected_members_by_standing_and_rights():
     )
 
 
-def test_left_out_member_still_belongs_and_may_vote():
+def test_member_left_out_of_the_quorum_still_belongs_to_the_branch_and_may_vote():
     lines = [line_of((*FULL, left_out(scope=scope))) for scope in (LeftOutScope.ADMISSION, LeftOutScope.EVERY_MEETING)]
     assert [(line.belongs, line.votes, line.is_left_out_of_admissions) for line in lines] == [
         (True, True, True),

@@ -66,7 +66,7 @@ def test_later_entry_never_changes_the_roll_as_known_earlier(facts, on, known_at
 
 
 @given(histories, days, any_fact())
-def test_later_entry_marks_an_earlier_roll_as_corrected_if_it_changes_it(facts, on, more):
+def test_earlier_roll_is_marked_as_corrected_only_if_a_later_entry_changes_it(facts, on, more):
     evening = datetime(on.year, on.month, on.day, 16, tzinfo=UTC)  # midnight in the township
     early = [replace(entry, entered_at=evening - timedelta(days=9), superseded_at=None) for entry in facts]
     late = replace(more, entered_at=evening + timedelta(seconds=1), superseded_at=None)

@@ -19,7 +19,7 @@ def names(*search):
     return [hit.title for hit in hits(*search)]
 
 
-def test_present_members_and_higher_posts_come_first(context):
+def test_search_ranks_current_members_and_higher_posts_first(context):
     enter(enrol("莫安东", short="东一"), FactKind.DIED, "2026-01-01")
     enrol("莫安", short="东一")
     enrol("莫振东", short="东一")
@@ -30,7 +30,7 @@ def test_present_members_and_higher_posts_come_first(context):
         assert names(find, login, "樵东书记") == ["谭永福", "温家兴", "黄国权"], login
 
 
-def test_search_shows_a_members_post_only_during_its_term(context):
+def test_search_shows_the_post_of_a_member_only_during_its_term(context):
     post = appoint(member("黄国权"), PostKind.DEPUTY_SECRETARY)
     for first, last, note in (0, 0, "东一副书记"), (1, 1, "东一，正式党员"), (-1, -1, "东一，正式党员"):
         post.since, post.until = ago(first), ago(last)

@@ -12,7 +12,7 @@ NAMES = ["卞守义", "芮小川", "甄大川", "荀一山", "鄢立本", "蒯�
 
 
 @pytest.mark.both_engines
-def test_departure_links_return_to_the_preview_and_vanish_once_entered(lin, in_db):
+def test_departure_form_returns_to_the_preview_and_its_link_disappears_once_saved(lin, in_db):
     everybody = roster("|".join(f"{name} 岩门村党支部" for name in NAMES))
     bring(lin, everybody)
     marked = "|".join(f"{name} 岩门村党支部 已转出" for name in NAMES[1:-1])

@@ -127,7 +127,7 @@ posts | group | 所在党小组 所属党小组 小组 组别 | 一组
 posts | basis | 任职文号 文号 | 88号"""
 
 
-def test_the_preview_of_a_roster_names_changes_doubts_and_conflicts(context):
+def test_roster_preview_lists_changes_warnings_and_conflicts(context):
     for name in ("莫同名（大）", "莫同名（小）", "莫兄弟（大）", "莫兄弟（小）"):
         enrol(name, short="东一", birth="1980-01")
     for name in ("莫未转", "莫已转", "莫无生"):
@@ -144,7 +144,7 @@ def test_the_preview_of_a_roster_names_changes_doubts_and_conflicts(context):
     assert one(Member, phone="13800001014", sex="male", version=old_version + 2)
 
 
-def test_same_person_question_spells_out_an_unknown_joining_date(context):
+def test_same_person_question_says_when_the_joining_date_is_unknown(context):
     known = member("何炳坤")
     known.joined = None
     roster = "所在支部,姓名,性别,出生年月\n东一,何炳坤,男,1949-03"
@@ -164,7 +164,7 @@ def test_preview_is_outdated_by_a_change_to_facts_posts_or_terms(context):
         assert digest_of_rows(importers()[kind].sources()) != digest, (kind, model)
 
 
-def test_post_confirmation_and_standing_cells_are_parsed():
+def test_cells_for_post_confirmation_date_and_standing_are_parsed():
     for header, cells, expected in cases(CELLS):
         read = {"职务": read_post, "转正日期": read_confirmed}.get(header) or standing_reader(header)
         for cell in cells.split():
@@ -200,7 +200,7 @@ def test_roster_moves_a_member_to_another_group_and_roll_back_reverts_it(context
     assert (member("郭美玲").group_id, unit("新小组").ended_on) == (None, today())
 
 
-def test_imported_posts_are_exported_and_block_the_roll_back_once_left(context):
+def test_roll_back_is_refused_after_an_imported_post_was_ended(context):
     enrol("潘秀珍", short="东一")
     enrol("潘秀珍", short="西一", birth="1975-02")
     group_of(unit("东二"), "新组")

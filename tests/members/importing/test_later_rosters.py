@@ -44,7 +44,7 @@ def names_on_roll(branch, on):
     return [line.name for line in roll(unit(branch), on)]
 
 
-def test_imported_member_counts_from_today_or_in_a_new_branch_from_january(lin, in_db):
+def test_imported_affiliation_starts_today_or_on_january_first_if_the_branch_is_new(lin, in_db):
     path = uploaded(lin, roster(NEWCOMER.format("东一"), "田启明 男 1960.03 岩门村党支部 1985.07 1986.07"))
     assert f"人从{day(today())}起在支部" in answered_page(lin, path)
     confirmed_page(lin, path)
@@ -118,7 +118,7 @@ def test_import_asks_separately_about_a_namesake_with_the_same_joining_date(lin,
     assert in_db(lambda: member("黄国权").branch_id == unit("东二").id)
 
 
-def test_remembered_filter_answer_applies_even_if_all_rows_agree(lin):
+def test_remembered_row_filter_applies_even_if_all_rows_have_the_same_value(lin):
     head, comer = f"{HEAD} 是否流入党员", "田启明 男 1960.03 东二 1985.07 1986.07 是"
     path = uploaded(lin, roster(f"{NEWCOMER.format('东二')} 否", comer, head=head))
     answered_page(lin, path, unit_0=ONLY_NO)
@@ -126,7 +126,7 @@ def test_remembered_filter_answer_applies_even_if_all_rows_agree(lin):
     assert "是否流入党员写着“是”" in lin.open(uploaded(lin, roster(comer, head=head)))
 
 
-def test_roster_transfers_nobody_if_it_is_outdated_or_lists_both_branches(lin):
+def test_roster_transfers_nobody_if_it_is_outdated_or_lists_the_member_in_both_branches(lin):
     assert MOVE not in lin.open(uploaded(lin, roster(HUANG.format("东二"), HUANG.format("东一"))))
     path = uploaded(lin, roster(HUANG.format("东二")), day="2014-7-1")
     assert "不早于名册日期，没有转接" in lin.open(path)
@@ -165,7 +165,7 @@ def test_incoming_floating_members_are_asked_about_under_any_header(lin):
         assert re.search("1 人都读好了.*田启明.*1 人不导.*岑国栋", page.words), header
 
 
-def test_unlisted_branch_counts_as_absent_only_in_a_village_or_town_roster(lin):
+def test_members_of_an_unlisted_branch_are_missing_only_from_a_village_or_town_roster(lin):
     branches = [f"岩门村第{number}支部" for number in "一二三四五六七八九"] + ["坪上村党支部", "大湾村党支部"]
     names = [f"{surname}启明" for surname in "田龙岑卓莫甘骆邝容麦冼"]
     lines = [f"{name} 男 1960.03 {branch} 1985.07 1986.07" for name, branch in zip(names, branches, strict=True)]

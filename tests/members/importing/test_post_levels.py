@@ -43,7 +43,7 @@ def holders(short_name):
     return {(post.member.name, post.kind.label) for post in posts_held(unit(short_name).id, today())}
 
 
-def test_imported_post_is_assigned_to_the_unit_at_the_level_that_it_names(context):
+def test_imported_post_is_assigned_to_the_unit_level_named_in_its_title(context):
     found_grid()
     confirmed(checked_preview(LEVELS, "posts"))
     assert holders("网格") == {("陆银", "书记")}
@@ -64,7 +64,7 @@ def test_organisation_name_alone_is_not_parsed_as_a_post():
             read_post(cell)
 
 
-def test_post_named_in_a_column_header_is_assigned_at_the_level_that_it_names(context):
+def test_post_in_a_column_header_is_assigned_to_the_unit_level_named_in_its_title(context):
     found_grid()
     confirmed(taken_in(book(f"单位 党委书记 支部书记 任职日期|网格 陆金 陆银 {today()}"), "名单.xlsx", "posts"))
     assert (holders("樵园社区"), holders("网格")) == ({("陆金", "书记")}, {("陆银", "书记")})

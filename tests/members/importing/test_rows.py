@@ -19,7 +19,7 @@ TODAY, APPROVED = date(2026, 12, 20), date(2026, 7, 9)
         (None, "1998-07-01", None),  # an old date that was missing
     ],
 )
-def test_corrected_confirmation_keeps_its_approval_date_and_a_new_one_uses_today(old_date, confirmed, approved):
+def test_corrected_confirmation_keeps_its_approval_date_and_a_new_one_is_dated_today(old_date, confirmed, approved):
     old_fact = Fact(kind=FactKind.CONFIRMED, since=old_date, consent_on=APPROVED, until=None, superseded_at=None)
     old_fact.approval_on = APPROVED
     (new_fact,), _ = corrections([old_fact] if old_date else [], {"new": {"confirmed": confirmed}}, TODAY)
@@ -27,7 +27,7 @@ def test_corrected_confirmation_keeps_its_approval_date_and_a_new_one_uses_today
     assert new_fact.approval_on == (APPROVED if old_date else None)
 
 
-def test_roster_replaces_a_group_membership_that_began_on_or_after_its_date():
+def test_roster_replaces_a_group_membership_that_began_on_or_after_the_roster_date():
     stay = Fact(kind=FactKind.GROUP, since=APPROVED, unit_id=8, is_rough=True)
     (new,), superseded = corrections([stay], {"new": {"group": 9}, "since": "2026-01-01"}, TODAY)
     assert (new.unit_id, new.since, superseded) == (9, APPROVED, [stay])

@@ -47,7 +47,7 @@ def test_roll_back_withdraws_members_named_in_a_record_and_deletes_the_others(li
         assert "重新核对名册" in lin.open(f"/meetings/{key}/minutes")
 
 
-def test_roll_back_keeps_a_branch_with_a_record_and_a_later_roster_reuses_its_members(lin, in_db):
+def test_roll_back_keeps_a_branch_that_has_a_meeting_record(lin, in_db):
     path = bring(lin, roster("龙启明 柳塘新村党支部|卞守义 柳塘新村党支部|甄大川 枫树口村党支部"))
     key = in_db(lambda: started("柳塘新村", day=today(), starts="8:00").id)
     lin.fill_in(f"{path}/roll-back")
@@ -62,7 +62,7 @@ def test_roll_back_keeps_a_branch_with_a_record_and_a_later_roster_reuses_its_me
     assert in_db(lambda: (names_on_roll("柳塘新村"), member("卞守义").is_present)) == (set(), False)
 
 
-def test_refused_roll_back_lists_what_uses_the_branch_with_only_permitted_links(lin, in_db):
+def test_refused_roll_back_lists_what_blocks_it_and_links_only_to_permitted_pages(lin, in_db):
     path = bring(lin, roster("龙启明 柳塘新村党支部"))
     with in_db:
         branch = unit("柳塘新村")

@@ -30,7 +30,7 @@ def committee(stored, on):
     return {(post.kind.label, names[post.member_id], post.since) for post in stored(posts)}
 
 
-def test_reelected_holder_keeps_the_post_and_others_leave_the_day_before(visitor, stored):
+def test_new_term_keeps_the_posts_of_reelected_holders_and_ends_the_others(visitor, stored):
     # As approvals list them: the 书记 once more among the 委员, and names of two characters drawn apart.
     send_term(
         visitor("feng"),
@@ -50,7 +50,7 @@ def test_reelected_holder_keeps_the_post_and_others_leave_the_day_before(visitor
     assert stored(select(Term.basis).where(Term.due_on == date(2099, 1, 1))) == ["西樵委〔2026〕88号"]
 
 
-def test_a_refused_term_keeps_what_was_typed_and_writes_nothing(visitor, stored):
+def test_refused_term_form_keeps_its_input_and_saves_nothing(visitor, stored):
     old_committee, person = committee(stored, today()), visitor("lin")
     for names, sentence in [
         ({"secretary": "王大明"}, "没有认出来：王大明（名册里没有）。"),
@@ -91,7 +91,7 @@ def test_term_form_is_prefilled_with_those_elected_in_the_minutes(visitor):
     assert (fields["began_on"], fields["basis"]) == ("2026-12-18", "党员大会")
 
 
-def test_holder_named_with_a_birth_month_keeps_the_post(context):
+def test_proposed_committee_recognises_a_holder_whose_name_includes_a_birth_month(context):
     names = proposed_committee(unit("东一"), member("温家兴").display_name)
     assert (names["secretary"], names["committee_member"]) == ("温家兴", "")
 

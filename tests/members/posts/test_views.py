@@ -65,7 +65,7 @@ def test_secretary_can_be_replaced_and_both_steps_can_be_undone(visitor, stored,
     person.submit(page, f"{leaving}/withdrawal", status=409)
 
 
-def test_a_post_needs_a_chosen_kind_and_a_chosen_member_of_the_unit(visitor):
+def test_post_form_requires_a_post_kind_and_a_member_of_the_unit(visitor):
     person = visitor("lin")
     answer = take(person, status=422, member_id="", kind="")
     assert ("党员：请选择。" in answer, "职务：请选择。" in answer) == (True, True)
@@ -99,7 +99,7 @@ def test_post_cannot_start_before_the_member_is_confirmed(context):
     assert appoint(person, PostKind.DEPUTY_SECRETARY, "2011-07-01").member is person
 
 
-def test_a_post_that_cannot_be_held_is_refused(context):
+def test_appointment_with_an_invalid_post_date_or_member_is_refused(context):
     person, dead = enrol("莫任职", short="东二"), enrol("莫去世", short="东二")
     post = appoint(person, PostKind.SECRETARY, short="东二")
     enter(dead, FactKind.DIED, "2026-05-01")
@@ -133,7 +133,7 @@ def test_posts_of_the_same_kind_cannot_overlap(context):
     assert post.until == last_day
 
 
-def test_ending_a_unit_ends_its_posts_but_not_before_they_began(context):
+def test_ending_a_unit_ends_its_posts_no_earlier_than_their_start_dates(context):
     branch, holder = unit("东二"), enrol("莫任职", short="东二")
     for kind, first, last in [
         (PostKind.PUBLICITY_OFFICER, 60, ago(40)),

@@ -168,7 +168,7 @@ def test_contradictions_in_old_data_can_be_fixed_one_at_a_time():
     assert_refused("不能撤回，只能更正", take_back, member, K.JOINED)
 
 
-def test_transfer_ends_the_facts_of_the_old_branch_the_day_before():
+def test_transfer_ends_the_facts_at_the_old_branch_on_the_previous_day():
     member, _ = grouped("莫转接")
     enter(member, K.LEFT_OUT, "2026-01-01", str(ago(60)), **LEFT_OUT, consent="批复", approval="大会")
     enter(member, K.AWAY, "2026-02-01")
@@ -247,7 +247,7 @@ def test_merger_moves_living_members_and_their_groups_but_not_the_dead():
     assert (late.standing, is_expected("西一", late)) == (Standing.DIED, False)
 
 
-def test_no_stay_can_begin_or_reopen_at_a_branch_after_it_ended():
+def test_stay_cannot_begin_or_reopen_at_an_ended_branch():
     old, new = unit("东二"), unit("西一")
     transfer(moved := enrol("莫转出", short="东二"), None, 30, "顺德")
     transfer(arrived := enrol("莫转来"), "东二", 30)

@@ -29,7 +29,7 @@ def test_roll_counts_use_the_unit_tree_of_the_given_day(context):
     assert not rows.keys() & {unit("党建办").id, unit("西一").id}
 
 
-def test_guests_are_on_the_roll_of_their_host_in_the_order_of_names(context):
+def test_roll_is_sorted_by_name_and_includes_guests(context):
     assert [line.name for line in roll(unit("东一"), today())][:2] == ["冯月好", "关树根"]
     for short, guest in ("东一", ("周外来", "hosted")), ("樵园花园", ("冼婉仪", "participant")):
         assert guest in [(line.name, line.standing.value) for line in roll(unit(short), today())]
@@ -49,7 +49,7 @@ def test_roll_of_a_large_parent_unit_shows_totals_instead_of_names(lin, monkeypa
     assert ["何炳坤" in lin.open(f"/units/{key}/roll") for key in (1, 4)] == [False, True]
 
 
-def test_namesakes_on_a_roll_get_their_month_of_birth(context):
+def test_roll_adds_the_birth_month_to_the_names_of_namesakes(context):
     enrol("何炳坤", short="东一")
     assert {"何炳坤（1980-05生）", "冯月好"} <= {
         line.name for line in distinguish_namesakes(roll(unit("东一"), today()))

@@ -46,7 +46,7 @@ def test_unknown_names_are_reported_without_their_list_numbers(context):
         members_named("1. 麦小苗 2001-13\n2. 查无此人", "names")
 
 
-def test_former_member_is_matched_only_if_already_chosen(context):
+def test_name_of_a_former_member_is_matched_only_if_the_member_was_already_chosen(context):
     former_member = member("何炳坤")
     former_member.standing, former_member.name = Standing.MOVED_OUT, f"{FENG}（大）"
     db.session.flush()

@@ -56,7 +56,7 @@ def test_roster_export_fails_if_it_cannot_be_logged(visitor, monkeypatch):
     assert exported(visitor, status=503).response.mimetype == "text/html"
 
 
-def test_exported_roster_names_its_user_and_purpose_and_is_logged(visitor, in_db):
+def test_roster_export_is_logged_and_shows_who_exported_it_and_why(visitor, in_db):
     in_db(lambda: setattr(one(Member, name="关树根"), "note", "木工"))
     rows = cells_of(exported(visitor))
     assert rows[0][0] == "中共西樵镇樵东村东一经济社支部委员会党员名册"

@@ -60,7 +60,7 @@ def test_stay_form_offers_only_units_that_suit_its_kind(lin, stored):
     assert [(fact.unit_id, fact.basis) for fact in stored(of_kind("hosted"))] == [(OTHER, "决议")]
 
 
-def test_a_death_is_registered_corrected_and_taken_back(visitor, stored):
+def test_death_can_be_registered_and_then_withdrawn_with_a_reason(visitor, stored):
     person, yesterday = visitor("feng"), ago(1)
     person.fill_in(f"{OF_HEBO}/facts/new/died", since=f"{yesterday.month}月{yesterday.day}日", basis="家属告知")
     assert [fact.since for fact in stored(of_kind("died"))] == [yesterday], "a day without a year is the last one"
@@ -92,7 +92,7 @@ def test_only_the_office_can_change_the_branch_of_an_affiliation(visitor, stored
     assert stored_member(stored, HEBO).branch_id == OTHER
 
 
-def test_a_branch_enters_and_withdraws_a_transfer_of_an_earlier_year(visitor, stored):
+def test_branch_can_register_and_withdraw_a_transfer_dated_in_an_earlier_year(visitor, stored):
     visitor("feng").fill_in(TRANSFER, to_id=OTHER, since="2025-06-01", basis="介绍信")
     visitor("lin").fill_in(TRANSFER, to_id=BRANCH, since="2025-12-01", basis="介绍信")
     path = f"/members/{SHUGEN}/facts/{fact_id(stored, 'affiliation', SHUGEN)}/withdraw"
@@ -117,7 +117,7 @@ def test_confirmation_form_proposes_dates_and_voting_rights_start_at_approval(vi
     assert [fact.consent_on for fact in stored(of_kind("confirmed"))] == [None], "it only lacked in the register"
 
 
-def test_confirmation_date_is_proposed_for_a_year_after_probation_ends(context):
+def test_confirmation_date_is_proposed_only_within_a_year_of_the_end_of_probation(context):
     member, ends = probationer("黄示例", "2024-03-10"), date(2025, 3, 10)
     proposed = [usual_confirmation(member, ends + timedelta(days=days)) for days in (-1, 0, 365, 366)]
     assert proposed == [None, ends, ends, None]

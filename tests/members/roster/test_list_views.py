@@ -75,7 +75,7 @@ def test_empty_list_shows_a_notice_and_invalid_filters_are_ignored(visitor):
     lin.open("/lists/party-birthdays?unit=99999999999999999999&month=13")
 
 
-def test_branch_staff_are_reminded_of_ending_probations(crowd, visitor, in_db):
+def test_branch_staff_are_reminded_of_probations_that_are_due_to_end(crowd, visitor, in_db):
     in_db(lambda: probationer("莫满", str(ago(400)), short="东一"))
     title = "名预备党员预备期将满或已满"
     logins = ["jie", "feng", "wen", "liang", "lin"]

@@ -41,7 +41,7 @@ def ending(on):
     return [(member.name, ends) for member, ends in probations if member.name.startswith("莫")]
 
 
-def test_probations_are_listed_from_thirty_days_before_their_end_oldest_first(context):
+def test_probation_list_shows_those_overdue_or_ending_within_thirty_days_oldest_first(context):
     enrol("莫无日", joined="", confirmed="", birth="1999-01")
     for name, joined in ("莫乙", "2025-07-31"), ("莫未到", "2025-08-01"), ("莫甲", "2025-05"):
         probationer(name, joined)
@@ -51,7 +51,7 @@ def test_probations_are_listed_from_thirty_days_before_their_end_oldest_first(co
     assert ending("2026-11-01")[-2] == ("莫延", D("2026-12-01"))
 
 
-def test_is_full_and_is_in_party_apply_from_the_relevant_dates(context):
+def test_is_full_and_is_in_party_depend_on_the_confirmation_and_joining_dates(context):
     enrol("莫无期", birth="", joined="1975-01-01", confirmed="")
     for name, since, decision in [
         ("莫甲", "14", {}),
@@ -104,7 +104,7 @@ def test_party_birthdays_are_sorted_by_day_with_unknown_days_last(context):
     assert names(party_birthdays(EVERYBODY, 3)) == ["莫初", "莫末", "莫约"]
 
 
-def test_visit_list_has_members_aged_seventy_or_with_fifty_party_years(context):
+def test_visit_list_has_members_with_an_age_of_seventy_or_a_party_age_of_fifty(context):
     for name, birth, joined in [
         ("莫七十", "1956-07-01", "1977-01-01"),
         ("莫差一天", "1956-07-02", "1976-07-02"),

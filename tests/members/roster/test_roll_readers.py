@@ -4,7 +4,7 @@ from tests.members.helpers import BRANCH
 from xiqiao.members.facts import LeftOutClass
 
 
-def test_roll_shows_left_out_reasons_only_to_readers_of_the_register(visitor):
+def test_reason_for_a_quorum_exemption_is_shown_only_to_readers_of_the_register(visitor):
     ground = LeftOutClass.BEDRIDDEN.label
     assert all(ground in visitor(login).open(f"/units/{BRANCH}/roll") for login in ("feng", "liang", "zhou"))
     page = visitor("wu").open(f"/units/{BRANCH}/roll")

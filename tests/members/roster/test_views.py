@@ -34,7 +34,7 @@ def test_reviewers_cannot_edit_members_and_plain_members_cannot_open_lists(visit
             visitor(login).open(prefix + path, status=403)
 
 
-def test_the_list_is_narrowed_by_name_pinyin_unit_and_standing(visitor):
+def test_member_list_is_filtered_by_name_pinyin_unit_and_standing(visitor):
     lin = visitor("lin")
     for query, found, not_found in [
         ("words=he bing", "何炳坤", "冯月好"),
@@ -67,7 +67,7 @@ def test_member_pages_return_404_for_users_of_another_village(visitor, stored):
     visitor("lin").open(f"/members/{HEBO}/facts/{key}/correct", status=404)
 
 
-def test_members_see_themselves_and_cannot_change_anything(visitor):
+def test_members_can_view_their_own_page_but_cannot_change_anything(visitor):
     person = visitor("hebo")
     page = person.open(f"/members/{HEBO}")
     assert "1971年10月1日" in page
@@ -91,7 +91,7 @@ def test_phone_is_masked_and_revealing_it_is_logged_without_the_number(visitor, 
     assert liang.post(f"/members/{HEBO}/phone").status == 403
 
 
-def test_no_list_shows_a_whole_phone(visitor):
+def test_no_list_shows_a_full_phone_number(visitor):
     for path in ("/members", f"/units/{BRANCH}/roll", "/visits", f"/units/{BRANCH}"):
         assert PHONE not in visitor("lin").open(path)
 

@@ -94,7 +94,7 @@ def test_concurrent_visit_notes_are_appended_not_overwritten(visitor, stored):
     assert "已经有人补充" in feng.post("/visits/1/not-made", status=409)
 
 
-def test_user_who_records_a_visit_for_others_is_named_and_can_edit_it(visitor, stored):
+def test_user_who_records_a_visit_for_others_is_named_and_can_edit_the_note(visitor, stored):
     feng = visitor("feng")
     stale = feng.open("/visits/1")
     for note in ("2026年7月1日，家属补充：卧床", "能下床"):
@@ -196,7 +196,7 @@ def test_desk_lists_visits_due_within_three_days_most_urgent_first(person):
             assert [(item.detail, item.due, item.url) for item in items] == expected
 
 
-def test_visit_list_shows_each_members_age_party_age_and_visit_this_year(lin):
+def test_visit_list_shows_age_party_age_and_the_date_of_a_visit_this_year(lin):
     year = today().year
     write(lin, made_on=f"{year}-1-1")
     assert f"关树根 约 {year - 1942} 岁 约 {year - 1967} 年 东一 1月1日" in lin.open(LIST).words
