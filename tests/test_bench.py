@@ -32,7 +32,7 @@ def test_benchmark_fails_if_a_page_returns_an_error(app, settings):
         morning.page_milliseconds(settings, [("/sign-in", {}), ("/c/unknown", {})])
 
 
-def test_records_that_are_made_in_bulk_have_their_attendance_and_are_indexed(context, monkeypatch):
+def test_bulk_created_records_have_attendance_and_are_indexed(context, monkeypatch):
     monkeypatch.setattr(records, "EACH", 3)
     monkeypatch.setattr(records, "READY", 1)
     records.fill_records()

@@ -51,7 +51,7 @@ def test_renewed_test_database_contains_only_the_cast(app, settings, change):
         assert db.session.scalar(text("PRAGMA integrity_check")) == "ok"
 
 
-def test_a_run_that_is_killed_leaves_no_server_and_no_folder(tmp_path):
+def test_killed_test_run_leaves_no_database_server_or_folder_behind(tmp_path):
     folder = tmp_path / "run"
     (folder / "server").mkdir(parents=True)
     server = subprocess.Popen(["sleep", "300"], preexec_fn=lambda: signal.signal(signal.SIGQUIT, signal.SIG_DFL))

@@ -52,7 +52,7 @@ def test_real_installation_offers_no_sample_minutes(visitor):
     assert "示例" not in visitor("feng").open("/meetings/new")
 
 
-def test_sample_minutes_lead_to_a_record_without_differences(demonstration, visitor):
+def test_record_made_from_the_sample_minutes_can_be_submitted(demonstration, visitor):
     feng = Clerk(visitor("feng"), "/meetings/new").press("填入一份示例记录").tick("支部党员大会").press("开始记录")
     feng.press("东一党群服务站", "place").press("温家兴", "chair").press("冯月好", "recorder")
     absentee = feng.tree.xpath("//label[small='因病']/text()")[0].strip()

@@ -146,7 +146,7 @@ def test_first_start_without_demo_prints_the_activation_slips_once(new_instance,
 
 
 @pytest.mark.own_app  # the standing one has asked already
-def test_a_schema_that_the_code_does_not_know_is_not_served(app, monkeypatch):
+def test_server_and_worker_refuse_an_unknown_schema_revision(app, monkeypatch):
     with app.app_context():
         db.session.execute(text("UPDATE alembic_version SET version_num = '9999'"))
         db.session.commit()
@@ -252,7 +252,7 @@ def launched_here(new_instance, monkeypatch, tmp_path):
         os.killpg(started[0].pid, signal.SIGKILL)
 
 
-def test_launcher_restarts_a_killed_server_and_its_children_die_with_it(new_instance, launched_here):
+def test_launcher_restarts_a_killed_server_and_killing_the_launcher_stops_all_children(new_instance, launched_here):
     started, port, _ = launched_here(DEMO="0")
     launcher = psutil.Process(started.pid)
     until(lambda: is_listening(port) and worker_of(new_instance) and len(launcher.children()) == 3)
@@ -281,7 +281,7 @@ def test_without_fork_one_process_runs_server_and_worker_and_shuts_down_cleanly(
     assert "Traceback" not in said.read_text("utf-8")
 
 
-def test_development_reloads_on_a_file_change_unless_the_code_is_broken(
+def test_development_server_reloads_on_a_file_change_unless_the_code_is_broken(
     new_instance, launched_here, monkeypatch, tmp_path
 ):
     module = tmp_path / "module.py"
@@ -299,7 +299,7 @@ def test_development_reloads_on_a_file_change_unless_the_code_is_broken(
     assert f"begins anew: {sys.executable}" in said.read_text("utf-8")
 
 
-def test_interrupted_first_start_is_completed_by_the_next(new_instance, monkeypatch, capsys):
+def test_interrupted_first_start_is_completed_by_the_next_start(new_instance, monkeypatch, capsys):
     monkeypatch.setenv("DEMO", "0")
     with create_app().app_context():
         migrate()
@@ -361,7 +361,7 @@ def test_public_mode_starts_no_worker_and_serves_only_outward_urls(new_instance,
     assert rows(new_instance) == before
 
 
-def test_windows_start_runs_the_public_server_on_the_next_port_until_it_exits(new_instance, launched_here):
+def test_windows_launcher_also_runs_the_public_server_on_the_next_port(new_instance, launched_here):
     shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
     started, port, _ = launched_here(WITH_PUBLIC="1", XIQIAO_PUBLIC_URL="https://www.district.example/xqdj")
     public_port = str(int(port) + 1)

@@ -89,5 +89,5 @@ def test_may_change_user_is_false_if_the_system_refuses_the_switch(monkeypatch):
     assert not machine.may_change_user.__wrapped__()
 
 
-def test_plain_pytest_names_skipped_tests(pytestconfig):
+def test_pytest_lists_skipped_tests_by_default(pytestconfig):
     assert "-rsfE" in pytestconfig.getini("addopts")

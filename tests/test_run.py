@@ -12,7 +12,7 @@ from tests.clock import START
 from xiqiao.core.clock import now
 
 
-def test_shifted_clock_of_the_run_also_applies_to_subprocesses():
+def test_shifted_test_clock_also_applies_to_subprocesses():
     assert START < now() < START + timedelta(days=1)
     command = [sys.executable, "-c", "import time; print(time.time())"]
     assert time.time() - 1 < float(subprocess.check_output(command)) < time.time() + 1

@@ -36,7 +36,7 @@ def event_with_record():
 
 @pytest.mark.both_engines
 @pytest.mark.parametrize("act", ["arrive", "undo"])
-def test_bulk_arrivals_are_undone_although_the_record_was_marked_by_hand(visitor, in_db, act):
+def test_bulk_arrivals_can_be_undone_even_if_attendance_was_marked_by_hand(visitor, in_db, act):
     path, member_ids = in_db(event_with_record)
     feng = visitor("feng")
     assert_undo_restores(
@@ -46,7 +46,7 @@ def test_bulk_arrivals_are_undone_although_the_record_was_marked_by_hand(visitor
     )
 
 
-def test_leave_that_removed_an_arrival_can_be_undone(visitor, in_db):
+def test_leave_of_absence_that_removed_an_arrival_can_be_undone(visitor, in_db):
     path, _ = in_db(event_with_record)
     feng = visitor("feng")
     assert_undo_restores(
@@ -56,7 +56,7 @@ def test_leave_that_removed_an_arrival_can_be_undone(visitor, in_db):
     )
 
 
-def test_undo_of_a_move_restores_the_end_time_and_the_record_link_and_is_announced(visitor, in_db):
+def test_undoing_an_event_move_restores_the_event_and_announces_the_change(visitor, in_db):
     path, _ = in_db(event_with_record)
     with in_db:
         sitting = one(Sitting)
@@ -90,7 +90,7 @@ def test_replies_entered_for_others_can_be_undone(visitor, in_db):
     )
 
 
-def test_replies_from_a_chain_can_be_undone(visitor, in_db):
+def test_replies_pasted_from_a_group_chat_chain_can_be_undone(visitor, in_db):
     path, _ = in_db(event_with_reply)
     feng = visitor("feng")
     page = feng.fill_in(f"{path}/replies", f"{path}/chain", status=200, text="1. 罗耀祥\n2. 李丽华 请假 带孙")

@@ -32,7 +32,7 @@ def test_the_commit_is_read_from_the_checkout(tmp_path, files, expected):
     assert commit_of(tmp_path) == expected
 
 
-def test_command_doctor_and_pages_show_the_same_version(visitor, in_db):
+def test_version_is_the_same_on_the_command_line_in_doctor_and_on_pages(visitor, in_db):
     assert version_text().startswith(VERSION)
     assert CliRunner().invoke(main, ["--version"]).output == f"xiqiao {version_text()}\n"
     assert version_text() in in_db(lambda: examine(quick=True))[0].sentence

@@ -90,7 +90,7 @@ def check(actor, subject, expected, case):
 
 
 @pytest.mark.parametrize(("rule", "dengbao"), [(True, False), (False, False), (True, True)])
-def test_office_account_permissions_hold_for_every_role_and_judge_seat(person, rule, dengbao):
+def test_permission_of_the_office_to_manage_an_account_depends_on_its_roles_and_seats(person, rule, dengbao):
     set_rule(OFFICE_KEEPS_ACCOUNTS, rule)
     set_rule(DENGBAO_MODE, dengbao)
     is_on = rule and not dengbao
@@ -147,7 +147,7 @@ def test_judge_keeps_a_seat_after_signing_only_if_their_sheet_is_reopened(contex
 
 
 @pytest.mark.both_engines
-def test_manager_creates_account_role_and_slip_from_a_members_name(manager, visitor, in_db):
+def test_manager_creates_an_account_with_role_and_slip_by_entering_a_member_name(manager, visitor, in_db):
     with in_db:
         without_account("麦小苗").phone = "13800001015"
     assert "名册里没有找到麦小描" in manager.fill_in("/accounts/new", status=422, name="麦小描")
@@ -172,7 +172,7 @@ def test_person_outside_the_roster_gets_no_duplicate_account(manager, in_db):
         manager.fill_in("/accounts/new", status=status, name="钟新", unit_id=first, birth_month="1990-07")
 
 
-def test_clerk_from_another_branch_is_linked_after_confirmation_and_locked_out_when_she_leaves(manager, visitor, in_db):
+def test_clerk_from_another_branch_is_linked_after_confirmation_and_locked_out_on_transfer(manager, visitor, in_db):
     member_id, unit_id = in_db(lambda: (member("郭美玲").id, unit("东二").id))
     question = manager.fill_in("/accounts/new", status=422, name="郭美玲", unit_id=unit_id)
     assert re.search("郭美玲（.*生），东一", question.words)
@@ -287,7 +287,7 @@ def test_manager_grants_only_local_roles_below_the_town(manager, in_db):
     assert in_db(lambda: roles_of("hebo")) == set()
 
 
-def test_manager_cannot_change_her_own_account_or_those_with_other_roles(manager, in_db):
+def test_manager_cannot_change_her_own_account_or_accounts_with_non_local_roles(manager, in_db):
     for login, status in ("lin", 403), ("gu", 404):
         with in_db:
             account_id, grant_id = account(login).id, grant_of(login).id
@@ -307,7 +307,7 @@ def test_403_page_does_not_tell_the_office_to_ask_the_office(lin, visitor):
 
 
 @pytest.mark.parametrize("role", ["delegated", "judge", "verifier"])
-def test_granting_a_non_local_role_voids_a_password_set_with_a_managers_slip(
+def test_granting_a_non_local_role_voids_a_password_set_with_a_manager_issued_slip(
     manager, impostor, visitor, in_db, slip, role
 ):
     changed = "a lantern by the old bridge"
@@ -335,7 +335,9 @@ def test_granting_a_non_local_role_voids_a_password_set_with_a_managers_slip(
     assert "由何系明制发" in holder.open("/me")
 
 
-def test_password_set_with_a_managers_slip_is_kept_for_local_roles_but_not_judges(impostor, visitor, in_db, slip):
+def test_password_set_with_a_manager_issued_slip_survives_a_local_role_but_not_the_judge_role(
+    impostor, visitor, in_db, slip
+):
     in_db(lambda: lend(to="feng"))
     impostor.open("/me")
     code = slip(visitor("axi"), "feng")
@@ -344,7 +346,7 @@ def test_password_set_with_a_managers_slip_is_kept_for_local_roles_but_not_judge
     assert activate(visitor(), code).status == 303
 
 
-def test_slip_counts_as_the_managers_if_the_manager_activated_its_issuer(impostor, visitor, in_db, slip):
+def test_slip_counts_as_manager_issued_if_its_issuer_used_a_manager_issued_slip(impostor, visitor, in_db, slip):
     activate(visitor(), slip(impostor, "hebo"))
     with in_db:
         set_rule(OFFICE_KEEPS_ACCOUNTS, False)
@@ -353,7 +355,7 @@ def test_slip_counts_as_the_managers_if_the_manager_activated_its_issuer(imposto
         assert (account("hebo").is_activated, account("mai").is_activated) == (False, True)
 
 
-def test_resuming_a_round_locks_out_a_judge_who_used_a_managers_slip(manager, visitor, in_db, slip):
+def test_resuming_a_round_locks_out_a_judge_who_used_a_manager_issued_slip(manager, visitor, in_db, slip):
     with in_db:
         round_id = appointed(planned(), "gu").round_id
         end_role("gu")

@@ -12,7 +12,7 @@ from xiqiao.members.facts import FactKind
 from xiqiao.organisation.mergers import undo_ending
 
 
-def test_only_open_accounts_block_dissolving_a_unit_and_undo_restores_the_grants(context):
+def test_unit_cannot_be_dissolved_while_it_has_active_accounts(context):
     old = branch("西二")
     for login, holder in ("outsider", None), ("gone", member("郭美玲")), ("neighbour", member("潘秀珍")):
         open_account(login, holder.name if holder else "钟新", unit=old, member=holder, by=None, at=now())

@@ -140,7 +140,7 @@ def test_first_fault_names_the_first_tampered_entry(context, engine):
         assert first_fault() is None, name
 
 
-def test_verify_says_whether_the_chain_holds(app, engine):
+def test_verify_command_reports_whether_the_chain_is_intact(app, engine):
     runner = app.test_cli_runner()
     untouched = runner.invoke(args=["audit", "verify"])
     assert untouched.exit_code == 0, untouched.output  # the control

@@ -28,7 +28,7 @@ def secrets_in(text):
     return [secret for secret in SECRETS if secret in text]
 
 
-def test_private_member_reasons_and_notes_are_not_stored_in_the_log(visitor, in_db):
+def test_private_reasons_and_notes_about_members_are_not_stored_in_the_log(visitor, in_db):
     enter_private_words(visitor, in_db)
     assert secrets_in(in_db(lambda: "".join(entry.details for entry in log_entries()))) == []
     page = visitor("ashen").open("/log")

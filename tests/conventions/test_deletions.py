@@ -22,6 +22,6 @@ def forbidding_keys(table):
             yield str(key.parent)
 
 
-def test_each_deleting_action_checks_all_foreign_keys_that_forbid_it(app):
+def test_every_foreign_key_that_blocks_a_deletion_is_checked_by_the_deleting_action(app):
     for name in [*CHECKED_DEPENDANTS, *WITHOUT_DEPENDANTS.split()]:
         assert set(forbidding_keys(Base.metadata.tables[name])) == CHECKED_DEPENDANTS.get(name, set()), name

@@ -63,7 +63,7 @@ MODULES = dict(line.split(": ", 1) for line in RELEASED.replace("\n    ", " ").s
 CA2B96E5 = Path(__file__).with_name("released_ca2b96e5.txt")
 
 
-def test_paths_and_names_of_ca2b96e5_still_import():
+def test_modules_and_names_of_commit_ca2b96e5_can_still_be_imported():
     """A name that moves needs a line in xiqiao/former/names.txt."""
     missing = {}
     for path, *entries in map(str.split, CA2B96E5.read_text("utf-8").splitlines()):
@@ -73,7 +73,7 @@ def test_paths_and_names_of_ca2b96e5_still_import():
     assert not missing
 
 
-def test_rules_of_ca2b96e5_keep_their_arguments():
+def test_rule_functions_of_commit_ca2b96e5_keep_their_arguments():
     for line in CA2B96E5.read_text("utf-8").splitlines():
         for name, arguments in re.findall(r"(\w+)\((.*?)\)", line):
             positional, _, keywords = (part.replace(",", " ").split() for part in arguments.partition("*"))
@@ -201,7 +201,7 @@ def test_own_code_imports_no_former_names():
     assert not [(path.name, used) for path in files if (used := sources.imports(path) & former)]
 
 
-def test_restored_names_take_their_released_arguments(context):
+def test_restored_former_names_accept_the_arguments_of_their_release(context):
     from xiqiao.calendar.working_days import Days, ways_to_write
     from xiqiao.meetings.votes.decisions import Body, decisions_for, early_words, excellent_share, standing_rule
 

@@ -172,7 +172,7 @@ def test_public_server_responses_carry_the_security_headers(outside, card):
         assert wanted.items() <= dict(outside.test_client().get(path).headers).items(), path
 
 
-def test_reply_on_the_public_server_needs_the_browsers_own_csrf_token(outside, card):
+def test_reply_on_the_public_server_needs_a_csrf_token_from_the_same_browser(outside, card):
     path, key = card
     anonymous = Visitor(outside)
     page = anonymous.open(path)

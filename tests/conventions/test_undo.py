@@ -18,6 +18,6 @@ def functions_that_remember():
                     yield f"{name_of(path).removeprefix('xiqiao.')}.{function.name}"
 
 
-def test_every_function_that_remembers_an_act_has_a_test_of_its_undo():
+def test_every_undoable_action_has_an_undo_test():
     sources = "".join(path.read_text("utf-8") for path in (ROOT / "tests").rglob("test_*.py"))
     assert set(functions_that_remember()) == set(re.findall(r'assert_undo_restores\(\s*"([\w.]+)"', sources))

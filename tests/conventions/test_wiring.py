@@ -13,7 +13,7 @@ from xiqiao.core.storage import undo
 from xiqiao.meetings.attendance.arrivals import closed_head_counts, marks_without_arrival
 
 
-def test_each_views_module_owns_its_blueprints_and_calls_a_sole_blueprint_bp(app):
+def test_views_modules_use_only_their_own_blueprints_and_name_a_single_one_bp(app):
     for path in (path for path in MODULES if path.stem.endswith("views")):
         source = path.read_text("utf-8")
         own = set(re.findall(r"^(\w+) = Blueprint\(", source, re.M))
@@ -23,7 +23,7 @@ def test_each_views_module_owns_its_blueprints_and_calls_a_sole_blueprint_bp(app
         assert own == {"bp"} or len(own) > 1, path
 
 
-def test_no_registry_is_called_at_import():
+def test_no_module_registers_anything_at_import_time():
     assert not [
         f"{name_of(path)}:{statement.lineno}"
         for path in MODULES

@@ -140,7 +140,7 @@ def test_invalid_partial_date_is_refused_with_a_message(text):
         PartialDate.parse(text)
 
 
-def test_partial_date_without_a_day_is_rough_and_starts_on_the_first():
+def test_partial_date_without_a_day_is_approximate_and_starts_on_the_1st():
     month = PartialDate.parse("1976.07")
     assert (month.first, month.is_rough, str(month)) == (date(1976, 7, 1), True, "1976年7月")
     day = PartialDate.of(date(1976, 7, 2))

@@ -111,7 +111,7 @@ def test_refuse_all_joins_messages_and_names_a_field_only_for_a_single_refusal()
         assert (refusal.value.sentence, refusal.value.field) == (sentences, field)
 
 
-def test_stale_form_lists_the_conflicting_values_and_adopts_the_stored_version(app):
+def test_stale_form_lists_conflicts_and_takes_the_current_version_number(app):
     record = SimpleNamespace(title="同", count=None, at=870, is_open=True, ways=[*PlaceAccess][:2], version=4)
     with app.test_request_context(method="POST", data={"title": "同", "count": "2", "at": "9点", "version": "3"}):
         form = Edited()

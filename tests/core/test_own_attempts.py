@@ -35,7 +35,7 @@ def writer(visitor, record):
     return make
 
 
-def test_later_attempt_overwrites_own_text_but_not_another_users(writer, item):
+def test_retried_autosave_overwrites_only_text_by_the_same_user(writer, item):
     part, name = f"items/{item()['id']}", f"item{item()['id']}-text"
     feng, wen = writer("feng"), writer("wen")
     for number, text in ((1, "学习"), (2, "学习"), (3, "学习文"), (3, "学习文件")):
@@ -47,7 +47,7 @@ def test_later_attempt_overwrites_own_text_but_not_another_users(writer, item):
     assert item()["text"] == "文书记所写"
 
 
-def test_attendance_changed_after_a_lost_response_causes_no_conflict(writer, in_db, record):
+def test_changing_attendance_after_a_lost_response_causes_no_conflict(writer, in_db, record):
     feng, wen = writer("feng"), writer("wen")
     first, second = in_db(lambda: [line.member_id for line in loaded(record).attendance if line.is_expected][:2])
     feng("absences", 1, ticked=first)

@@ -121,7 +121,7 @@ def test_large_pictures_are_scaled_down_one_at_a_time_before_rotation(monkeypatc
 
 
 @pytest.mark.parametrize(("image_format", "mode"), [("PNG", "RGBA"), ("WEBP", "RGBA"), ("PNG", "P")])
-def test_transparency_and_palettes_survive(image_format, mode):
+def test_uploaded_picture_keeps_its_transparency(image_format, mode):
     assert Image.open(io.BytesIO(inspect(transparent_picture(image_format, mode), "x").content)).has_transparency_data
 
 
@@ -144,7 +144,7 @@ def test_secrecy_marking_in_the_name_or_on_the_first_page_gives_a_warning():
         assert bool(inspect(packed("word/document.xml", text=text), "纪要.docx").warning) is (text in texts), text
 
 
-def test_first_page_skips_a_pdf_with_too_many_text_fragments():
+def test_first_page_text_is_empty_for_a_pdf_with_too_many_text_fragments():
     """A plan of 200,000 pieces of text took 25 seconds."""
     for lines, text in ((1, "plan"), (60_000, "")):
         assert first_page(pdf("BT /F1 9 Tf (plan) Tj ET\n" * lines), "application/pdf") == text

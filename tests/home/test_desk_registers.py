@@ -189,7 +189,7 @@ def test_event_stays_in_the_upcoming_list_until_it_ends(context):
     assert [event.id in each for each in told] == [True, False], "the office looks a week ahead"
 
 
-def test_busy_day_does_not_push_the_next_days_events_off_the_office_desk(person):
+def test_office_desk_shows_events_of_the_next_day_even_after_a_busy_day(person):
     events = [published("西樵镇", title=f"第{number}场") for number in range(10)]
     published("西樵镇", title="次日", day=events[0].day + timedelta(days=1))
     lin = person("lin")

@@ -29,7 +29,7 @@ def edit(visitor, in_db):
 
 
 @pytest.mark.both_engines
-def test_member_edit_updates_lecturer_and_account_name_but_not_the_sign_in_phone(edit, in_db):
+def test_editing_a_member_updates_the_lecturer_and_account_except_the_sign_in_phone(edit, in_db):
     with in_db:
         member("麦小苗").phone = "13800001015"
         lecturer = Lecturer(name="麦小苗", unit=unit("东一"), member=member("麦小苗"), phone="13800001015", topics=())
@@ -62,9 +62,7 @@ def test_renaming_a_member_does_not_rename_their_judge_account(edit, visitor, in
 
 
 @pytest.mark.parametrize(("has_namesake", "expected"), [(False, "郭美铃"), (True, "郭美玲")])
-def test_renaming_a_member_updates_the_contact_of_her_units_coming_events_and_places(
-    lin, in_db, has_namesake, expected
-):
+def test_renaming_a_member_updates_the_contact_name_of_places_and_upcoming_events(lin, in_db, has_namesake, expected):
     with in_db:
         event_ids = [published(place, contact="郭美玲").id for place in ("东一", "东一", "西一")]
         past = one(Event, id=event_ids[1])
@@ -80,7 +78,7 @@ def test_renaming_a_member_updates_the_contact_of_her_units_coming_events_and_pl
         assert one(Place, id=7).contact == expected
 
 
-def test_departure_warns_of_an_unlinked_account_with_the_members_name(lin, in_db):
+def test_member_departure_warns_of_an_unlinked_account_with_the_same_name(lin, in_db):
     with in_db:
         open_account("guo", "郭美玲", unit=unit("东二"), by=None, at=now())
         open_account("pan", "潘秀珍", unit=unit("东二"), by=None, at=now())

@@ -50,7 +50,7 @@ def test_navigation_bar_depends_on_the_role_and_shows_four_entries_on_a_phone(vi
         assert [label for label, (is_on_phone, _) in found.items() if is_on_phone] == [*labels[:4], last], login
 
 
-def test_judge_with_meetings_finds_the_rounds_in_the_more_menu(visitor, in_db):
+def test_clerk_who_is_also_a_judge_finds_the_rounds_in_the_more_menu(visitor, in_db):
     in_db(lambda: give("feng", Role.JUDGE, "西樵镇"))
     page = visitor("feng").open("/more")
     assert " ".join(entries(page)) == "工作台 日程 会议 评分 办事 组织 更多"
@@ -134,7 +134,7 @@ def test_filtered_list_highlights_the_same_tab_as_the_unfiltered_list(visitor):
         assert (tab in tabs_of(page), page.document.text("h1")) == (True, heading), path
 
 
-def test_appraisal_menu_item_opens_the_stars_page_showing_the_running_round(visitor, in_db):
+def test_appraisal_entry_opens_the_stars_page_which_lists_the_current_round(visitor, in_db):
     in_db(scoring)
     office = visitor("lin")
     assert re.search(r'<a href="/stars"><svg.*?</svg>评定</a>', office.open("/").html)

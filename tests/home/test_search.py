@@ -220,7 +220,7 @@ def test_every_search_result_opens_for_the_user_who_found_it(app, visitor, in_db
     assert {url: status for url in urls if (status := browser.client.get(url).status_code) not in (200, 303)} == {}
 
 
-def test_an_event_for_invited_people_is_not_found_by_others(found):
+def test_search_hides_an_invitation_only_event_from_uninvited_users(found):
     event = loaded_event(1)
     event.title, event.audience = "约谈", Audience.INVITED
     assert found("lin", "约谈") == {"活动": ["约谈"]}

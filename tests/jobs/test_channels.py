@@ -82,7 +82,7 @@ def test_robot_receives_the_message_title_and_body_unchanged(group):
     assert group.received == [({"key": "Key-1"}, {"msgtype": "text", "text": {"content": "标题\n内容"}})]
 
 
-def test_robot_error_status_or_errcode_raises_not_sent(group):
+def test_error_response_from_the_robot_counts_as_not_sent(group):
     for answer, words in {
         b'{"errcode":93000,"errmsg":"invalid webhook url"}': "93000",
         b'{"errcode":45009,"errmsg":"api freq out of limit"}': "一分钟内发得太多",
@@ -94,7 +94,7 @@ def test_robot_error_status_or_errcode_raises_not_sent(group):
             send(ROBOT, "s", "b")
 
 
-def test_missing_or_unclear_robot_response_raises_unsure(group, monkeypatch):
+def test_missing_or_unclear_robot_response_makes_the_delivery_unsure(group, monkeypatch):
     monkeypatch.setattr(robots, "ANSWER_SECONDS", 0.5)
     for answer in (None, b"<html>welcome</html>", b"{}", b"[]"):
         group.answers = [answer]
@@ -102,7 +102,7 @@ def test_missing_or_unclear_robot_response_raises_unsure(group, monkeypatch):
             send(ROBOT, "s", "b")
 
 
-def test_unreachable_robot_raises_not_sent(group, monkeypatch):
+def test_message_to_an_unreachable_robot_counts_as_not_sent(group, monkeypatch):
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))  # where nobody listens
         address = f"http://127.0.0.1:{closed.getsockname()[1]}/?key="
@@ -135,7 +135,7 @@ ADDRESSES = {
 }
 
 
-def test_robot_of_parses_apprise_and_webhook_urls():
+def test_apprise_and_webhook_urls_are_parsed_into_robots():
     assert {address: robot_of(address) for address in ADDRESSES} == ADDRESSES
 
 
@@ -163,7 +163,7 @@ def test_sending_a_test_message_shows_the_response_of_each_channel(app, group, v
     assert len(group.received) == 2
 
 
-def test_apprise_timeout_raises_unsure(group, monkeypatch):
+def test_apprise_timeout_makes_the_delivery_unsure(group, monkeypatch):
     monkeypatch.setattr(sending, "ANSWER_SECONDS", 0.5)
     group.answers = [None]
     address = f"json://127.0.0.1:{group.server_port}/group"

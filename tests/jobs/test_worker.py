@@ -203,7 +203,7 @@ def test_worker_rechecks_the_lock_before_taking_it(monkeypatch):
     assert not hold_lock("second", now())
 
 
-def test_a_clock_set_back_does_not_keep_a_dead_worker_alive():
+def test_setting_the_clock_back_does_not_let_a_dead_worker_keep_the_lock():
     at = now()
     assert hold_lock("first", at + timedelta(hours=8))
     assert hold_lock("second", at)

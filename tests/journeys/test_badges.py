@@ -11,7 +11,7 @@ LOST_BADGES = """texts => {
 }"""
 
 
-def test_no_badge_of_a_list_is_hidden_or_wider_than_the_phone(walker):
+def test_list_badges_are_visible_and_fit_the_phone_screen(walker):
     page = walker("lin", size="360x740").open("/more").page
     texts = ["计算为五星：服务清单连续两年没有修订，评审会议定降一档", "待年度复核", "正在整改"]
     assert page.evaluate(LOST_BADGES, texts) == []

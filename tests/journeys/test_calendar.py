@@ -73,7 +73,7 @@ def test_notice_is_saved_as_a_picture_and_a_pasted_chain_becomes_replies(walker,
     expect(feng.page.locator("#picture img")).to_have_js_property("naturalWidth", 750)
 
 
-def test_arrival_of_thirty_with_two_excused_is_recorded_in_three_taps(walker, house):
+def test_arrivals_of_a_branch_of_thirty_are_recorded_in_three_taps(walker, house):
     with house.app.app_context():
         for given_name in "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳午未申酉":
             enrol(f"陆{given_name}", short="东一")

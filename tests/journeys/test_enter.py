@@ -12,7 +12,7 @@ from xiqiao.core.clock import today
 
 
 @pytest.mark.parametrize("scripts", [True, False])
-def test_enter_in_the_reason_field_submits_no_reply(walker, house, scripts):
+def test_pressing_enter_in_the_reason_field_does_not_submit_the_reply(walker, house, scripts):
     with house.app.app_context():
         event = published("东一", today() + timedelta(days=5), title="主题党日", wants_reply=True).id
     feng = walker("feng", java_script_enabled=scripts).open(f"/calendar/events/{event}/replies")

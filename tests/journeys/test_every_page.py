@@ -222,7 +222,7 @@ def test_general_pages_pass_the_readability_checks(walker, house, is_soak):
     assert not faults, faults
 
 
-def test_the_desk_of_a_village_shows_every_kind_of_meeting_that_is_owed(walker, house):
+def test_village_desk_shows_all_kinds_of_required_meetings_without_scrolling(walker, house):
     with house.app.app_context():
         enable("东一", "东二", on=today().replace(month=1, day=1))
         db.session.commit()
@@ -289,7 +289,7 @@ def test_meeting_and_round_pages_pass_the_readability_checks(walker, house, tell
     assert not faults, faults
 
 
-def test_components_page_passes_the_readability_checks_in_each_look(walker):
+def test_components_page_passes_the_readability_checks_in_every_display_mode(walker):
     """The page that shows all components exists in development only."""
     house = Server(replace(engines.fresh("sqlite"), development=True))
     try:

@@ -25,7 +25,7 @@ TAPS = """() => Object.fromEntries([...document.querySelectorAll('[data-card]')]
 }))"""
 
 
-def test_every_tap_on_the_shipped_tables_leads_to_a_mark(walker, house):
+def test_every_scoring_button_of_the_shipped_rubrics_gives_a_valid_mark(walker, house):
     """The first tap subtracts one step from the full points."""
     prepare(house.app, *shipped_lines())
     begin(house.app)

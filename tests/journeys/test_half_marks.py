@@ -46,7 +46,7 @@ def test_the_sum_counts_complete_marks_only(gu, house):
     line(gu, "已保存")
 
 
-def test_marks_entered_while_the_page_loads_stay(gu, house):
+def test_marks_entered_while_the_page_is_loading_are_kept(gu, house):
     """An old phone opens its store slowly, and the judge does not wait."""
     entry(gu, "站点标识").fill("2")
     tap(gu, "无障碍与适老", "A")

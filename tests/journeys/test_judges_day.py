@@ -188,7 +188,7 @@ def test_interrupted_refresh_keeps_the_older_offline_copy(walker, house, by_name
     calm(gu)
 
 
-def test_in_a_secure_context_the_page_opens_offline_too(walker, house):
+def test_day_page_opens_offline_in_a_secure_context(walker, house):
     """Make the browser treat the address as https, which lets it keep pages."""
     prepare(house.app, *SHORT)
     gu = walker("gu", size=PHONE, has_touch=True, is_mobile=True).open("/sheets/day")
@@ -225,7 +225,7 @@ def test_marks_rejected_by_an_expired_session_are_resent_after_signing_in(walker
     assert marks_of(house.app) == {"场所面积与安全": "0", "站点标识": "0"}
 
 
-def test_submission_is_stopped_to_show_a_mark_changed_on_another_device(walker, house):
+def test_sheet_is_not_submitted_if_a_mark_was_changed_on_another_device(walker, house):
     prepare(house.app, *SHORT)
     phone_user, desk_user = (walker("gu", size=PHONE).open("/sheets/day#s1") for _ in range(2))
     rate(phone_user.page)

@@ -38,7 +38,7 @@ def size_of(path):
         return picture.size
 
 
-def test_photographs_taken_without_a_network_arrive_once_after_the_marks(walker, house, by_name, round_here):
+def test_photographs_taken_offline_are_uploaded_exactly_once_after_reconnecting(walker, house, by_name, round_here):
     begin(house.app)
     gu = walker("gu", size=PHONE).open("/sheets/day")
     gu.press("下载评分表（离线可用）")
@@ -75,7 +75,7 @@ def test_photographs_taken_without_a_network_arrive_once_after_the_marks(walker,
     gu.step("page")
 
 
-def test_full_device_reports_an_unsaved_photograph_but_still_saves_the_mark(gu, house):
+def test_mark_is_saved_even_if_the_device_has_no_room_for_its_photograph(gu, house):
     gu.page.evaluate("() => { xiqiao.photographs.put = () => Promise.reject(new Error('full')); }")
     tap(gu, "公开栏", "−1")
     choose(gu, "公开栏", noisy_photograph(1, SMALL))
@@ -85,7 +85,7 @@ def test_full_device_reports_an_unsaved_photograph_but_still_saves_the_mark(gu, 
     assert marks_of(house.app) == {"公开栏": "1"}
 
 
-def test_a_photograph_that_never_arrives_does_not_hold_up_the_sheet(walker, house):
+def test_failed_photograph_upload_does_not_block_submitting_the_sheet(walker, house):
     """A proxy refuses the upload."""
     prepare(house.app, deduct("1", "站点标识", 100, 10, "不规范每处扣 10"))
     gu = walker("gu", size=PHONE).open("/sheets/day#s1")

@@ -11,7 +11,7 @@ from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Place, PlaceKind
 
 
-def test_a_hundred_stations_get_a_figure_with_one_paste_and_three_presses(walker, house, tmp_path):
+def test_office_enters_figures_for_a_hundred_stations_with_one_paste(walker, house, tmp_path):
     with house.app.app_context():
         for login in PANEL:
             judge_account(login)

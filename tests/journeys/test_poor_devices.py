@@ -6,7 +6,7 @@ from tests.journeys.browser_user import PHONE
 from tests.journeys.judging import SHORT, begun, calm, hands_in, line, marks_of, prepare, rate, tap
 
 
-def test_marks_are_saved_without_a_store_on_the_device(walker, house):
+def test_marks_are_saved_even_if_indexeddb_cannot_be_opened(walker, house):
     prepare(house.app)
     gu = walker("gu", size=PHONE)
     gu.context.add_init_script("""IDBFactory.prototype.open = function () {
@@ -55,7 +55,7 @@ def test_sheet_can_be_submitted_from_a_phone_with_full_storage(walker, house):
     assert len(marks_of(house.app)) == 4
 
 
-def test_hanging_device_store_does_not_mix_up_stations(walker, house):
+def test_day_page_stays_on_the_right_station_if_indexeddb_hangs(walker, house):
     """The judge is not sent to the plain sheet either, which needs a network."""
     prepare(house.app, *SHORT)
     gu = walker("gu", size=PHONE)

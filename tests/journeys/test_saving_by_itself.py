@@ -114,7 +114,7 @@ def test_autosave_and_sign_in_dialog_wait_for_ime_composition_to_end(walker, hou
     assert item().text == "学习文件讨论"
 
 
-def test_an_incomplete_page_says_so_and_saves_nothing(walker, record, item):
+def test_partly_loaded_page_shows_a_warning_and_does_not_autosave(walker, record, item):
     def cut(route):
         answer = route.fetch()
         route.fulfill(response=answer, body=answer.text().partition("<summary>填写发言")[0])

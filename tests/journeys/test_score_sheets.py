@@ -37,7 +37,7 @@ class TestScoring:
             "公开栏": "2",
         }
 
-    def test_submitting_by_keyboard_waits_for_marks_on_their_way(self, gu, house):
+    def test_submitting_by_keyboard_waits_until_pending_marks_are_saved(self, gu, house):
         held = []
         gu.context.route("**/marks/*", lambda route: held.append(route), times=1)
         field = card(gu, "站点标识").locator("input[data-entry]")

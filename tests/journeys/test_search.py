@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 from tests.journeys.hands import type_chinese
 
 
-def test_search_waits_for_whole_words_and_enter_opens_the_first_hit(walker):
+def test_search_waits_for_ime_composition_and_the_enter_key_opens_the_first_hit(walker):
     lin = walker("lin").open("/")
     asked = []
     lin.page.on("request", lambda request: asked.append(request.url))

@@ -45,7 +45,7 @@ def test_button_shows_progress_at_once_and_ignores_a_second_press(walker, house)
         assert asked.count(f"{house.address}{path}") == 1, (name, asked)
 
 
-def test_browser_back_after_a_form_submission_returns_to_the_forms_page(walker, house):
+def test_back_button_returns_to_the_page_that_a_form_was_submitted_from(walker, house):
     (hebo,) = house.ask(select(Account.member_id).where(Account.login == "hebo"))
     feng = walker("feng").open(f"/members/{hebo}")
     name = feng.page.locator("h1").inner_text()
@@ -55,7 +55,7 @@ def test_browser_back_after_a_form_submission_returns_to_the_forms_page(walker, 
     feng.arrives(name)
 
 
-def test_report_photographs_are_shrunk_and_resume_after_a_network_failure(walker, house):
+def test_report_photographs_are_shrunk_and_uploaded_again_after_a_network_failure(walker, house):
     """One picture is larger than the server accepts."""
     with house.app.app_context():
         switch(True)

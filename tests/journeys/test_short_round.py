@@ -39,7 +39,7 @@ def test_short_round_starts_from_an_uploaded_rubric(walker, house, tmp_path):
     lin.step("scoring")
 
 
-def test_a_round_of_a_hundred_stations_begins_on_a_phone(walker, house):
+def test_round_with_a_hundred_stations_can_be_set_up_on_a_phone(walker, house):
     with house.app.app_context():
         people_and_places()
         first = place_of("东一")

@@ -105,7 +105,7 @@ def test_a_meeting_with_an_absence_a_vote_and_a_task_is_recorded_on_one_page(wal
     feng.step("written")
 
 
-def test_pasted_minutes_and_photographs_make_a_record(walker, house):
+def test_record_can_be_created_from_pasted_minutes_and_photographs(walker, house):
     with house.app.app_context():
         earlier = update(Event).where(Event.day < today())  # the desk asks for this record alone
         db.session.execute(earlier.values(state=EventState.DRAFT, published_at=None))
@@ -143,7 +143,7 @@ def test_pasted_minutes_and_photographs_make_a_record(walker, house):
     assert house.ask(select(Task.owner_name).order_by(Task.id)) == ["冯月好", "罗耀祥"]
 
 
-def test_a_plain_meeting_takes_nine_clicks_and_no_typing(walker):
+def test_recording_a_simple_meeting_takes_nine_clicks_and_no_typing(walker):
     feng = walker("feng").open("/")
     feng.follow("记录会议", within="#main")
     expect(feng.field("原文")).to_be_focused()

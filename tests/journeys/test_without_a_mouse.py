@@ -23,7 +23,7 @@ COVERED = """() => {
 }"""
 
 
-def test_first_tab_reaches_the_skip_link_and_the_focus_is_visible(walker):
+def test_first_tab_press_visibly_focuses_the_skip_link(walker):
     hebo = walker("hebo")
     keyboard, page = hebo.page.keyboard, hebo.page
     hebo.open("/suggestions")
@@ -50,7 +50,7 @@ def test_success_notice_gets_the_focus_and_prefixes_the_page_title(walker):
     expect(mai.page).to_have_title(re.compile("^已完成：第四季度党员大会和党课"))
 
 
-def test_a_menu_closes_by_escape_or_a_click_beside_it(walker, house):
+def test_menu_closes_on_escape_or_on_a_click_outside_it(walker, house):
     with house.app.app_context():
         record = finalised("东一").id
     page = walker("feng").open(f"/meetings/{record}").page
@@ -83,7 +83,7 @@ def test_focus_moves_to_an_opened_vote_form_and_then_to_the_saved_votes(walker, 
     expect(feng.page.locator("#votes").get_by_role("heading", name="表决", exact=True)).to_be_focused()
 
 
-def test_tab_from_a_ticked_row_reaches_a_skip_link_to_the_bulk_actions(walker):
+def test_tab_key_moves_from_a_ticked_row_to_the_skip_link_for_bulk_actions(walker):
     feng = walker("feng").open("/calendar/manage")
     assert feng.page.evaluate(COVERED) == []
     feng.page.locator(".do-rows input").nth(2).press("Space")
@@ -94,7 +94,7 @@ def test_tab_from_a_ticked_row_reaches_a_skip_link_to_the_bulk_actions(walker):
     expect(feng.page.get_by_role("button", name="改期", exact=True)).to_be_focused()
 
 
-def test_no_bar_covers_a_field_above_the_keyboard_of_a_phone(walker, gu, house):
+def test_no_bar_covers_a_field_while_the_phone_keyboard_is_open(walker, gu, house):
     with house.app.app_context():
         meeting = started("东一").id
     feng = walker("feng", size=PHONE)

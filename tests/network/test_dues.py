@@ -61,7 +61,7 @@ def test_upcoming_first_secretary_and_term_are_not_reported_as_missing(visitor, 
     assert "还没有登记" not in visitor("lin").open(f"/units/{VILLAGE}")
 
 
-def test_well_kept_or_functional_branch_shows_no_open_issues(visitor, in_db):
+def test_branch_with_nothing_due_and_functional_branch_show_no_open_issues(visitor, in_db):
     with in_db:
         unit("东一").enabled_on = None  # or its meetings would be due
         member("郭美玲").group_id = unit("第二小组").id
@@ -90,7 +90,7 @@ def test_due_elections_are_shown_to_the_office_and_to_the_units_concerned(visito
     assert "没有任期将满的单位" in visitor("hebo").open("/network/terms")
 
 
-def test_the_page_of_a_unit_announces_a_term_half_a_year_before_its_end(app):
+def test_unit_page_shows_an_election_reminder_six_months_before_the_term_ends(app):
     """Half a year before 31 August is no day of February."""
     with app.test_request_context():
         branch = unit("东二")

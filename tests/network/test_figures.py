@@ -51,7 +51,7 @@ BIRTHDAYS = [
 ]  # fmt: skip
 
 
-def test_age_band_changes_on_the_birthday_and_unknown_ages_get_a_row(empty_branch):
+def test_age_band_changes_on_the_birthday_and_unknown_ages_have_their_own_row(empty_branch):
     for birth, on, band in BIRTHDAYS:
         enrol("何满岁", short="西二", birth=birth)
         census = figures("西二", D(on))
@@ -91,7 +91,7 @@ def test_fact_affects_the_figures_only_between_its_start_and_end_dates(empty_bra
     assert [figures("西二", on).hosted for on in days] == [0, 1, 1, 0]
 
 
-def test_figures_count_members_and_branches_where_they_belonged_on_that_date(empty_branch):
+def test_figures_for_a_date_use_the_affiliations_and_unit_tree_of_that_date(empty_branch):
     transfer(enrol("何转接"), "西二", 9)
     move(unit("西二"), "樵东村", ago(5))
     assert [figures("西二", ago(days)).people() for days in (10, 9)] == [0, 1]

@@ -16,7 +16,7 @@ from xiqiao.organisation.models import Unit
 NEVER_ACTIVATED = update(Account).values(password_hash=None, password_changed_at=None)
 
 
-def test_setup_step_links_to_its_import_or_without_permission_to_the_list(visitor):
+def test_setup_step_links_to_the_import_list_if_the_user_may_not_start_the_import(visitor):
     for login, path in ("lin", "/imports/posts/new"), ("axi", "/imports"):
         page = visitor(login).open("/first-week")
         assert re.search(rf'href="{path}"[^>]*>导入职务', page.html)
@@ -32,7 +32,7 @@ def test_start_date_of_duties_is_set_for_all_units_that_lack_one(visitor, in_db)
     assert "单位都填了启用日期。" in lin.open("/first-week/enable")
 
 
-def test_guests_and_people_who_left_do_not_wait_for_activation(app):
+def test_accounts_of_guests_and_former_members_do_not_count_as_awaiting_activation(app):
     with app.test_request_context():
         db.session.execute(NEVER_ACTIVATED.where(Account.login.in_(["hebo", "mai"])))
         assert (waiting_accounts_by_unit(), setup_steps(today())[-1].is_done) == ([(unit("东一"), 2)], False)
@@ -48,7 +48,7 @@ def test_empty_installation_has_only_the_first_of_seven_setup_steps_done(app):
         assert [step.is_done for step in setup_steps(today())] == [True] + [False] * 6
 
 
-def test_the_system_administrator_prints_the_slips_of_a_units_waiting_accounts(visitor, in_db):
+def test_system_administrator_prints_slips_for_accounts_awaiting_activation(visitor, in_db):
     with in_db:
         db.session.execute(NEVER_ACTIVATED.where(Account.login.in_(["hebo", "mai"])))
     assert "请系统管理员打印" in visitor("lin").open("/first-week")
@@ -56,7 +56,7 @@ def test_the_system_administrator_prints_the_slips_of_a_units_waiting_accounts(v
     assert [name in slips for name in ("何炳坤", "麦小苗", "冯月好")] == [True, True, False]
 
 
-def test_setup_page_shows_what_each_main_job_lacks_with_buttons_for_the_office(visitor):
+def test_setup_page_shows_what_is_missing_to_start_each_main_job(visitor):
     words = visitor("lin").open("/first-week").words
     assert re.search(
         "已开始 主题党日日历 未开始 会议记录 还差第一份记录。 记录会议.*星级评定 还差考评表.*发起评定", words
@@ -76,5 +76,5 @@ def test_branch_counts_as_having_a_clerk_if_its_village_has_one(app):
         assert (unit("东一").name in missing, unit("西一").name in missing) == (False, True)
 
 
-def test_the_office_can_choose_a_branch_in_a_village_for_its_first_record(visitor, in_db):
+def test_new_meeting_page_offers_the_office_a_branch_within_a_village(visitor, in_db):
     assert f'/meetings/new?unit={in_db(lambda: unit("东一").id)}"' in visitor("lin").open("/meetings/new").html

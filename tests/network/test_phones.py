@@ -5,7 +5,7 @@ from xiqiao.core.display.qr_codes import qr
 PHONES = "/first-week/phones"
 
 
-def test_phone_step_without_a_public_url_shows_a_request_and_alternatives(visitor):
+def test_phone_step_without_a_public_url_shows_the_server_address_and_alternatives(visitor):
     office = visitor("zhou")
     setup = office.open("/first-week")
     assert PHONES in setup

@@ -40,7 +40,7 @@ def test_unit_search_lists_matching_units_with_few_sql_statements(visitor, state
     assert "西樵镇 / 樵东村" not in page, "the town is above all and not repeated"
 
 
-def test_dissolved_unit_leaves_the_tree_but_its_page_stays_linked_from_its_parent(visitor, in_db):
+def test_dissolved_unit_is_hidden_from_the_tree_but_linked_from_its_parent(visitor, in_db):
     with in_db:
         end(branch("东九", "樵东村"))
         path = f"/units/{unit('东九').id}"
@@ -59,13 +59,13 @@ def test_the_history_of_a_unit_names_its_successor_and_its_former_name(visitor, 
     assert "中共西樵镇樵东村总支部委员会（党总支）" in hebo.open(f"/units/{VILLAGE}")
 
 
-def test_a_units_page_names_its_groups_posts_members_and_term(visitor):
+def test_unit_page_shows_its_groups_posts_member_counts_and_term(visitor):
     page = visitor("hebo").open(f"/units/{BRANCH}")
     for text in ("第一小组", "温家兴", "组织委员", "现有党员 10 名", "预备党员 1 名", "2026年3月1日 至 2031年3月1日"):
         assert text in page, text
 
 
-def test_a_units_page_links_only_to_what_the_person_may_do(visitor):
+def test_unit_page_links_only_to_actions_that_the_user_may_perform(visitor):
     actions = ["term", "posts/new", "units/new", "edit", "move", "end"]
     for login, offered in ("lin", actions), ("feng", actions[:3]), ("hebo", []):
         page = visitor(login).open(f"/units/{BRANCH}")

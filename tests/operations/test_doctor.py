@@ -304,14 +304,14 @@ def test_doctor_reports_postgresql_with_fsync_off(fsync, level):
     assert doctor.sync_finding(fsync).level == level
 
 
-def test_an_attachment_that_cannot_be_read_is_a_finding(run, attachment, settings):
+def test_doctor_reports_an_unreadable_attachment(run, attachment, settings):
     path = settings.files_folder / attachment[:2] / attachment
     path.unlink()
     path.mkdir()  # unlike permissions, this also stops root
     assert "1 个附件的内容变了或读不出" in run("doctor")[1]
 
 
-def test_changed_secret_key_is_a_problem_then_a_warning_for_a_month(app, in_db, run, monkeypatch):
+def test_doctor_reports_a_changed_secret_key_as_a_problem_and_later_as_a_warning(app, in_db, run, monkeypatch):
     in_db(ensure_nightly)  # any worker's start remembers the key
     assert "密钥：secret_key" not in run("doctor")[1]
     app.config["SECRET_KEY"] = "n" * 48

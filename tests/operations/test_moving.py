@@ -176,7 +176,7 @@ def test_killed_move_to_postgresql_or_back_can_be_run_again(town, url):
     assert not list(town.glob(".part-*"))
 
 
-def test_move_to_postgresql_refuses_a_used_target_running_server_or_bad_url(town, monkeypatch):
+def test_move_to_postgresql_is_refused_for_a_non_empty_target_a_running_server_or_a_bad_url(town, monkeypatch):
     other_town = engines.fresh("postgresql")
     with in_use() as app:
         assert "已经有别的数据" in run(app, "move-database", other_town.database_url, code=1)

@@ -91,7 +91,7 @@ def test_failed_nightly_job_is_retried_and_schedules_only_one_next_run(context, 
     assert stored_faults()[0] == ("夜间备份", "磁盘满了。")
 
 
-def test_a_fault_in_the_daily_work_is_reported_and_does_not_stop_the_backup(context, monkeypatch):
+def test_error_in_the_daily_work_is_reported_and_does_not_stop_the_backup(context, monkeypatch):
     monkeypatch.setattr(night, "recompute_deadlines", lambda: 1 / 0)
     for _ in range(2):
         with pytest.raises(ZeroDivisionError):
@@ -100,7 +100,7 @@ def test_a_fault_in_the_daily_work_is_reported_and_does_not_stop_the_backup(cont
     assert stored_faults() == [("每日工作", "没有完成。")]
 
 
-def test_nightly_job_runs_again_after_one_was_given_up(context, monkeypatch, tmp_path):
+def test_nightly_job_is_scheduled_again_after_a_run_used_up_its_attempts(context, monkeypatch, tmp_path):
     ensure_nightly()
     due_now()
     with monkeypatch.context() as patch:
@@ -222,7 +222,7 @@ def test_sweep_keeps_recent_rows_and_those_that_need_attention(context):
     assert count_of(Entry) == entries
 
 
-def test_nightly_problems_show_on_the_admin_desk_and_chats_get_no_details(in_db, visitor, monkeypatch):
+def test_nightly_problems_appear_on_the_admin_desk_but_chat_messages_omit_the_details(in_db, visitor, monkeypatch):
     findings = [DoctorFinding(level, "磁盘", "/var/lib/xiqiao 快满了。") for level in ("bad", "warn")]
     monkeypatch.setattr(night, "examine", lambda: findings)
     for _ in range(2):

@@ -147,7 +147,7 @@ def test_install_fails_if_another_program_holds_the_port(install_with, monkeypat
             install_with("https = true")
 
 
-def test_bundle_keeps_one_instance_folder_and_its_error_mentions_the_start_script(bundle):
+def test_bundle_uses_the_instance_folder_beside_it_unless_it_contains_an_older_one(bundle):
     assert instance_folder() == bundle.with_name("xiqiao-instance")
     with pytest.raises(BadSettings, match=r"请先启动一次（sh start\.sh）"):
         load_settings()

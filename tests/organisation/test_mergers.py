@@ -71,7 +71,7 @@ def test_only_a_unit_without_members_subunits_and_grants_can_be_dissolved(contex
     assert_refused("已经撤销", move, place, "樵东村")
 
 
-def test_ending_cannot_be_undone_below_an_ended_parent_or_beside_a_namesake(office):
+def test_ended_unit_cannot_be_restored_if_its_parent_has_ended_or_its_name_is_taken(office):
     old_branch, other_branch = branch("西二", founded_on=today()), branch("西三")
     group = group_of(other_branch)
     end(group)
@@ -115,7 +115,7 @@ def test_merger_refuses_an_unsuitable_successor(context):
     end(unit("第二小组"), unit("第一小组"))
 
 
-def test_merger_can_be_undone_completely_once_within_thirty_days(office):
+def test_merger_can_be_fully_undone_but_only_once_and_within_thirty_days(office):
     task_given("东一", owner="何炳坤")
     old_branch, old_rows = unit("东一"), stored_rows()
     end(old_branch, unit("东二"))
@@ -156,7 +156,7 @@ def test_merger_cannot_be_undone_after_a_later_change(office):
     assert stored_rows() == merged
 
 
-def test_merger_carries_over_the_member_role_but_no_working_roles(visitor, in_db):
+def test_merger_carries_over_the_member_role_but_not_the_recorder_role(visitor, in_db):
     def held(short):
         accounts = [person(login) for login in ("feng", "hebo")]
         roles = Role.RECORDER, Role.MEMBER

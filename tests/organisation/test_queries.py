@@ -29,7 +29,7 @@ def where(condition):
     return names(db.session.scalars(select(Unit).where(condition).order_by(Unit.id)))
 
 
-def test_the_present_tree_has_no_ended_units(village):
+def test_current_unit_tree_excludes_ended_units(village):
     lower = [(place.short_name, count) for place, count in queries.children(village)]
     assert lower == [("西一", 0), ("西五", 1), ("西厂", 0)]
     assert names(queries.former_children(village)) == "西三 西四 西二"
@@ -59,7 +59,7 @@ def test_queries_for_a_past_date_return_the_units_and_names_of_that_date(village
     assert (queries.unit_as_of(young, ago(3)), queries.unit_ids_below(young, ago(3))) == (young, [young.id])
 
 
-def test_a_present_unit_is_found_by_parts_of_its_name_and_by_pinyin():
+def test_find_units_matches_current_units_by_partial_name_or_pinyin():
     for words in ("东一", "dy", "dongyi", "樵东 经济社 东一", "ＤＹ", "东一经济社", "“樵东村”，东一。"):
         assert unit("东一") in queries.find_units(words), words
     for words in ("", "  ", "%", "_", "西四", "x" * 300, "\\"):

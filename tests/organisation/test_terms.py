@@ -33,7 +33,7 @@ def test_term_length_depends_on_the_unit_and_the_rule_on_election_day(office):
     )
 
 
-def test_new_term_ends_the_previous_term_one_day_earlier():
+def test_previous_term_ends_the_day_before_the_new_term_begins():
     place = branch("西二")
     first, second = elect(place, date(2023, 3, 1)), elect(place, MARCH)
     assert (first.ended_on, second.ended_on, second.basis) == (date(2026, 3, 9), None, BASIS)

@@ -169,7 +169,7 @@ def test_backdated_unit_follows_the_earlier_moves_of_its_parent():
             assert firms & {*unit_ids_below(unit(short), ago(days))} == expected, (days, short)
 
 
-def test_general_branch_keeps_its_form_while_it_has_branches():
+def test_general_branch_cannot_become_a_plain_branch_while_it_has_branches():
     area = branch("东片", form=UnitForm.GENERAL_BRANCH)
     assert_refused("只能设党小组", branch, "某", branch("东片一", "东片").short_name)
     assert_refused("请先移走", change, area, form=UnitForm.BRANCH)

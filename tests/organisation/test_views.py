@@ -118,7 +118,7 @@ def test_merger_form_moves_the_members_and_can_be_undone(visitor, in_db):
     assert in_db(lambda: member("谭永福").branch_id) == SECOND
 
 
-def test_the_undo_of_an_ending_is_offered_for_thirty_days(office):
+def test_ending_a_unit_can_be_undone_for_thirty_days(office):
     for days, is_offered in (29, True), (31, False):
         place = branch(f"撤销{days}天")
         end_unit_with_undo(place, None, on=today(), basis="撤并", by=office, at=now() - timedelta(days=days))

@@ -15,7 +15,7 @@ from xiqiao.outreach.queries import arrangements, published_campaigns
 
 
 @pytest.mark.parametrize("days_left", [0, 30])
-def test_successor_team_inherits_the_end_date_unless_that_is_today(context, days_left):
+def test_successor_team_inherits_the_end_date_unless_that_date_is_today(context, days_left):
     last_day = soon(days_left)
     arranged().until = last_day
     series = arranged(names=["林素芬"])

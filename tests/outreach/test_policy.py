@@ -42,7 +42,7 @@ def test_visible_notes_agrees_with_the_keep_outreach_permission(context, person)
         assert {visit.id for visit in db.session.scalars(visible_notes(somebody))} == allowed, character.login
 
 
-def test_team_days_appear_in_the_teams_calendar_but_are_hidden_from_members(context, person):
+def test_outreach_days_are_shown_to_the_team_but_hidden_from_members(context, person):
     is_of_team = Event.series_id == arranged().id
     for login in ("chen", "wen"):
         assert bool(db.session.scalar(select(Event.id).where(is_of_team, viewer_of(person(login)).is_own()))) is (

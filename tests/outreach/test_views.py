@@ -66,7 +66,7 @@ def test_an_empty_or_future_note_is_refused(visitor, team):
     assert "走访日期不能在今天以后。" in chen.fill_in(NEW_NOTE, status=422, note=HEARD, made_on=soon(1))
 
 
-def test_village_can_append_to_a_teams_note_but_cannot_rewrite_it(visitor, in_db, team):
+def test_village_can_append_to_a_team_note_but_cannot_rewrite_it(visitor, in_db, team):
     chen, wen = visitor("chen"), visitor("wen")
     chen.fill_in(NEW_NOTE, note=HEARD)
     assert f'href="{NOTE}">补充</a>' in wen.open(VILLAGE)
@@ -79,7 +79,7 @@ def test_village_can_append_to_a_teams_note_but_cannot_rewrite_it(visitor, in_db
         assert visit.note == f"{HEARD}\n{day(today())}，温家兴补充：没有这回事"
 
 
-def test_a_note_is_deleted_by_its_writer_until_others_have_added_to_it(visitor, in_db, team):
+def test_writer_can_delete_a_note_until_others_have_added_to_it(visitor, in_db, team):
     in_db(heard)
     chen, wen = visitor("chen"), visitor("wen")
     assert "/withdrawal" not in wen.open(NOTE)
@@ -91,7 +91,7 @@ def test_a_note_is_deleted_by_its_writer_until_others_have_added_to_it(visitor, 
     assert "不能删除" in chen.post(f"{path}/withdrawal", status=409)
 
 
-def test_village_page_hides_the_end_visits_link_once_an_end_date_is_set(visitor, team):
+def test_village_page_hides_the_link_for_ending_visits_once_an_end_date_is_set(visitor, team):
     zhou, path = visitor("zhou"), f"/calendar/series/{team}/end"
     assert f'href="{path}"' in zhou.open(VILLAGE)
     zhou.fill_in(path, since=soon(1), reason="团队撤回")
@@ -108,7 +108,7 @@ def test_one_form_assigns_a_team_and_a_visiting_day_to_a_village(visitor, in_db)
     assert "填写驻点记录" in visitor("chen").open(f"/calendar/events/{event}")
 
 
-def test_only_an_event_of_a_village_offers_the_note_of_its_team(visitor, in_db):
+def test_only_village_events_offer_to_write_an_outreach_note(visitor, in_db):
     for holder, is_offered in (("西樵镇", False), ("东一", False), ("樵东村", True)):
         key = in_db(lambda holder=holder: published(holder, kinds=("outreach",)).id)
         assert ("填写驻点记录" in visitor("lin").open(f"/calendar/events/{key}")) == is_offered, holder
@@ -157,7 +157,7 @@ def test_theme_page_lists_visits_and_shows_notes_only_to_their_readers(visitor, 
             assert (f"{village}有人接到" in page) is (village in read), (login, village)
 
 
-def test_note_joins_the_theme_of_its_date_unless_marked_as_separate(visitor, in_db, team):
+def test_note_belongs_to_the_theme_running_on_its_date_unless_marked_as_separate(visitor, in_db, team):
     in_db(themed)
     chen = visitor("chen")
     assert "反诈宣传" in chen.open(NEW_NOTE)

@@ -67,7 +67,7 @@ def test_lecturer_edit_logs_the_topics_and_masks_the_phone(lecturer):
     assert (changes["课题"], changes["手机"][1]) == (["一、二、三", "三、一"], "139****0001")
 
 
-def test_dead_or_already_linked_member_is_not_offered_for_a_lecturer(context):
+def test_lecturer_cannot_be_linked_to_a_dead_or_already_linked_member(context):
     assert members_to_link(Lecturer(name="何炳坤")) == []
     member("谭永福").standing = Standing.DIED
     assert members_to_link(Lecturer(name="谭永福")) == []
@@ -113,7 +113,7 @@ def test_routes_through_a_place_excludes_closed_routes(place):
     assert not routes_through(hall.id, soon(1))
 
 
-def test_resources_in_use_block_dissolving_a_unit_and_move_in_a_merger(person, new_entries):
+def test_resources_in_use_prevent_dissolving_a_unit_but_a_merger_moves_them(person, new_entries):
     old, successor = create_unit(UnitKind.COOPERATIVE_BRANCH, "东四支部", "东四", unit("樵东村")), unit("东二")
     closed = room("东四")
     change(closed, name="旧活动室")

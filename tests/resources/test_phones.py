@@ -17,7 +17,7 @@ from xiqiao.resources.phones import lecturer_phone, stop_texts
         (None, No("请联系书记。"), ("未登记", False)),
     ],
 )
-def test_a_lecturers_phone_is_masked_without_permission(phone, may_read, expected):
+def test_lecturer_phone_is_masked_without_permission(phone, may_read, expected):
     assert lecturer_phone(phone, may_read) == expected
 
 
@@ -28,6 +28,6 @@ def test_a_lecturers_phone_is_masked_without_permission(phone, may_read, expecte
         (True, ("讲解138****1234", "预约139****5678", "")),
     ],
 )
-def test_outward_stop_texts_mask_phones_and_omit_notes(is_outward, expected):
+def test_stop_texts_on_the_public_server_mask_phones_and_omit_notes(is_outward, expected):
     stop = Stop(story="讲解13800001234", teaching="预约13900005678", notes="钥匙找陈伯")
     assert stop_texts(stop, is_outward) == expected

@@ -49,7 +49,7 @@ def close_on(name, day):
     place.closed_on, place.closing_reason = day, "装修"
 
 
-def test_lists_are_narrowed_by_village_kind_and_words(visitor, in_db):
+def test_resource_lists_are_filtered_by_village_kind_and_search_words(visitor, in_db):
     mai, closed_today = visitor("mai"), "樵园党建主题园区"
     in_db(lambda: close_on(closed_today, today()))
     assert closed_today not in mai.open("/places?state=closed"), "it is open until tonight"
@@ -75,7 +75,7 @@ def test_lists_are_narrowed_by_village_kind_and_words(visitor, in_db):
         assert not_there not in page, path
 
 
-def test_a_secretary_enters_a_place_of_the_own_village(visitor, read_row):
+def test_secretary_can_add_a_place_in_their_own_village(visitor, read_row):
     wen = visitor("wen")
     page = wen.open("/places/new")
     unit_ids = {option["value"] for option in page.document.all("option")}
@@ -110,7 +110,7 @@ def test_resource_forms_refuse_invalid_values(visitor):
         assert sentence in lin.fill_in(path, status=422, **values), values
 
 
-def test_place_photographs_are_visible_to_all_but_editable_only_by_keepers(visitor):
+def test_place_photographs_are_visible_to_all_but_only_editors_can_remove_them(visitor):
     wen, mai = visitor("wen"), visitor("mai")
     wen.fill_in("/places/6", "/places/6/files", file=(BytesIO(photograph()), "门口.png"))
     page = mai.open("/places/6")
@@ -123,7 +123,7 @@ def test_place_photographs_are_visible_to_all_but_editable_only_by_keepers(visit
     assert not mai.open("/places/6").document.all("img")
 
 
-def test_place_edit_detects_stale_forms_and_shows_its_history_only_to_editors(visitor):
+def test_stale_place_form_is_refused_and_only_editors_see_the_edit_history(visitor):
     wen, path = visitor("wen"), "/places/7/edit"
     old_page = wen.open(path)
     wen.fill_in(path, kind="meeting_room", address="榕树南")
@@ -136,7 +136,7 @@ def test_place_edit_detects_stale_forms_and_shows_its_history_only_to_editors(vi
     assert "修改记录" not in visitor("mai").open("/places/7")
 
 
-def test_closing_a_place_shows_what_depends_on_it_and_it_can_be_reopened(lin, in_db, read_row):
+def test_place_can_be_closed_and_reopened_and_the_closing_form_lists_its_routes(lin, in_db, read_row):
     page = lin.open("/places/3/close")
     assert "经过这里" in page
     assert "经过这里" not in lin.open("/lecturers/3/close")
@@ -153,7 +153,7 @@ def test_closing_a_place_shows_what_depends_on_it_and_it_can_be_reopened(lin, in
     assert (closed, reopened) == (("林素芬", "阵地", day(soon(3)), "装修"), ("林素芬", "阵地"))
 
 
-def test_a_route_is_entered_stop_by_stop(visitor, read_row):
+def test_route_can_be_created_and_its_stops_added_moved_and_removed(visitor, read_row):
     lin = visitor("lin")
     answer = lin.fill_in("/routes/new", name="新线", theme="改革创新", description="半日")
     key = read_row(Route, name="新线", theme="改革创新", description="半日").id

@@ -86,7 +86,7 @@ def test_invalid_rule_change_returns_422_and_keeps_the_input(visitor):
         assert fields["value"] == change.get("value", VALUES["value"]), change
 
 
-def test_a_stale_change_shows_both_values(visitor, in_db):
+def test_stale_rule_change_shows_the_current_and_the_submitted_value(visitor, in_db):
     admin = visitor("axi")
     preview = admin.fill_in(f"{PATH}/change", f"{PATH}/preview", status=200, **VALUES)
     in_db(lambda: set_rule(IDLE_MINUTES, 60))

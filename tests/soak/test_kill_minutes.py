@@ -59,7 +59,7 @@ class Recorder(Writer):
         self.answers += 1
 
 
-def test_minutes_that_were_saved_are_there_after_every_kill(app, in_db, settings, amount):
+def test_saved_minutes_survive_a_killed_server(app, in_db, settings, amount):
     with in_db:
         meeting = started("东一", headings=["学习", "修路", "其他"])
         recorders = [

@@ -59,7 +59,7 @@ class FileBarrier:
         until(lambda: len(list(self.folder.iterdir())) == self.parties, seconds)
 
 
-def test_processes_lose_no_update(app, amount, tmp_path):
+def test_concurrent_processes_do_not_lose_updates(app, amount, tmp_path):
     set_to_zero(app)
     times, processes = amount(20, 400), amount(2, WRITERS)
     go = FileBarrier(tmp_path, processes)
@@ -98,7 +98,7 @@ def test_concurrent_edits_never_overwrite_each_other(app, amount):
     assert outcomes.total() == WRITERS * amount(10, 300)
 
 
-def test_threads_lose_no_update_and_no_thread_starves(app, amount):
+def test_concurrent_threads_neither_lose_updates_nor_starve(app, amount):
     """Each has its turn about as often as the others: the slowest at least a tenth of the quickest."""
     times = amount(240, 8000)
     left, turns, lock = [times], Counter(), threading.Lock()

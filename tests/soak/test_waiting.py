@@ -62,7 +62,7 @@ def seen_at(app):
         return db.session.scalar(select(func.max(Session.seen_at)))
 
 
-def test_write_lock_timeout_returns_503_and_keeps_the_text(app, visitor):
+def test_write_lock_timeout_returns_503_and_keeps_the_form_input(app, visitor):
     person = visitor("feng")
     form = person.open("/suggestions/new")
     with held_queue(app):
@@ -150,7 +150,7 @@ def test_write_lock_is_released_after_a_database_error(app, fault):
 
 
 @pytest.mark.parametrize("trouble", [PoolTimeout, OperationalError("", None, Exception("connection refused"))])
-def test_unreachable_database_returns_503_and_keeps_the_text(app, visitor, monkeypatch, trouble):
+def test_unreachable_database_returns_503_and_keeps_the_form_input(app, visitor, monkeypatch, trouble):
     person = visitor("feng")
     form = person.open("/suggestions/new")
     with app.app_context():

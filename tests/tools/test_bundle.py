@@ -18,7 +18,7 @@ def bundle(monkeypatch):
     return importlib.import_module("bundle")
 
 
-def test_every_pin_of_the_lock_is_read_with_its_hashes(bundle):
+def test_every_pin_in_the_lock_file_is_read_with_its_hashes(bundle):
     pins = list(bundle.locked())
     text = (ROOT / "requirements.txt").read_text("utf-8")
     assert len(pins) == len(re.findall(r"^[a-z0-9-]+==", text, re.MULTILINE))

@@ -100,7 +100,7 @@ def test_unsupported_machine_is_refused_before_a_service_is_stopped(stick, run, 
     assert not (tmp_path / "opt/xiqiao").exists()
 
 
-def test_install_script_upgrades_and_restores_the_old_program_on_failure(stick, run, tmp_path):
+def test_install_script_restores_the_old_program_if_the_upgrade_fails(stick, run, tmp_path):
     target, new = tmp_path / "opt/xiqiao", stick("new")
     assert run("sh", stick("old") / "install.sh", target)[0] == ["systemctl stop xiqiao", "old install --upgrade"]
     assert all(path.stat().st_mode & 0o004 for path in (target, *target.rglob("*"))), "the service's user reads it"

@@ -221,7 +221,7 @@ def test_invalid_arguments_or_a_missing_file_exit_with_code_2(ledger, verdict, t
     assert verify(tmp_path / "none.jsonl")[0] == 2
 
 
-def test_a_thousand_random_single_changes_are_all_found(ledger, tmp_path):
+def test_a_thousand_random_single_byte_changes_are_all_detected(ledger, tmp_path):
     """One octet changed, removed, added or doubled anywhere in the first ten entries."""
     target, whole = tmp_path / "log.jsonl", b"".join(ledger[:10])
     target.write_bytes(whole)

@@ -18,7 +18,7 @@ def town(tmp_path, monkeypatch):
     town.stop()
 
 
-def test_a_town_works_through_its_first_year_by_the_manuals(town):
+def test_town_completes_its_first_year_by_following_the_manuals(town):
     with town.part("installation and 建档", month=2, day=25):
         operations.install(town)
         setup.enter_town(town)

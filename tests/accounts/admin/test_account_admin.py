@@ -27,7 +27,7 @@ def slip(visitor):
     return CODE.search(visitor("feng").fill_in("/accounts", "/accounts/slips", status=200, chosen="15").html)[0]
 
 
-def test_opening_a_members_account_also_prints_its_activation_slip(visitor, in_db):
+def test_creating_an_account_for_a_member_also_prints_its_activation_slip(visitor, in_db):
     axi, path = visitor("axi"), f"/accounts/new/{in_db(lambda: member('罗耀祥').id)}"
     assert 'class="slip"' in axi.fill_in(path, status=200).html
     axi.open(path, status=303)  # to the account that there is now
@@ -88,7 +88,7 @@ def test_a_disabled_account_cannot_be_activated(in_db, visitor, slip):
     assert activate(visitor(), slip).status == 422
 
 
-def test_bulk_slips_need_permission_for_all_and_are_sorted_by_unit(visitor):
+def test_bulk_slips_need_permission_for_every_account_and_are_sorted_by_unit(visitor):
     visitor("axi").post("/accounts/slips", chosen=["15", "5"], status=403)
     assert re.search("麦小苗.*区文杰", visitor("axi").post("/accounts/slips", chosen=[11, 15]).words)
 

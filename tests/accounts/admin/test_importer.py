@@ -20,7 +20,7 @@ ACCOUNTS = """所属单位,姓名,出生年月,手机,账号名
 东一,黄国权,,,feng | 和冯月好的账号 feng 一样"""
 
 
-def test_imported_accounts_are_not_taken_back_once_activated(app, context):
+def test_account_import_cannot_be_undone_once_an_account_is_activated(app, context):
     enrol("郭美玲", short="东一", birth="1931-01")
     enrol("郭美玲", short="西一")
     batch = checked_preview(ACCOUNTS, "accounts")

@@ -83,7 +83,7 @@ def test_manually_created_account_is_linked_to_its_member(in_db, visitor):
     assert "已有账号 mei。" in admin.submit(page, "/accounts/new", **outsider, status=422)
 
 
-def test_new_account_gets_its_members_branch_and_phone_unless_the_phone_is_taken(context):
+def test_new_account_copies_branch_and_phone_from_the_member_unless_the_phone_is_taken(context):
     for name, phone, expected in (("莫一", "13900000001", "13900000001"), ("莫二", "13800001012", None)):
         holder = enrol(name, birth="", phone=phone)
         assert member_of_account(name, unit("樵西村"), "1960-01") is holder
@@ -115,7 +115,7 @@ def test_account_can_be_linked_later_and_is_blocked_if_its_member_is_withdrawn(v
     assert "不能再登录" not in admin.open(path)
 
 
-def test_birth_month_decides_which_namesake_an_account_is_for(visitor, in_db):
+def test_birth_month_chooses_between_members_with_the_same_name(visitor, in_db):
     admin, key = visitor("axi"), in_db(lambda: enrol("郭美玲", short="东一", birth="1931-01").id)
     assert "有 2 个叫郭美玲的党员，请填出生年月。" in admin.fill_in("/accounts/new", **MEI, status=422)
     admin.fill_in("/accounts/new", **MEI, birth_month="1931-01")

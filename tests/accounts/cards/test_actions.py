@@ -15,14 +15,14 @@ def issue(name):
     return issue_card(member(name), by=account("lin"), at=now())
 
 
-def test_suspended_members_card_is_invalid_and_cannot_be_reissued(context):
+def test_card_of_a_suspended_member_is_invalid_and_cannot_be_reissued(context):
     card = issue("罗耀祥")
     member("罗耀祥").standing = Standing.SUSPENDED
     assert card_of(card.code) is None
     assert_refused(f"罗耀祥{Standing.SUSPENDED.label}，不能制发个人卡", issue, "罗耀祥")
 
 
-def test_recorder_can_issue_view_and_revoke_a_members_card(visitor, in_db):
+def test_recorder_can_issue_view_and_revoke_the_card_of_a_member(visitor, in_db):
     key = in_db(lambda: member("罗耀祥").id)
     feng, path = visitor("feng"), f"/members/{key}/card"
     assert f'href="{path}"' in feng.open(f"/members/{key}")
@@ -43,7 +43,7 @@ def test_recorder_can_issue_view_and_revoke_a_members_card(visitor, in_db):
     visitor().open(f"/c/{replaced}", status=404)
 
 
-def test_a_branch_prints_cards_for_all_its_members_and_keeps_the_valid_ones(visitor, in_db):
+def test_printing_cards_for_a_branch_issues_missing_cards_and_keeps_valid_ones(visitor, in_db):
     old_code = in_db(lambda: issue("罗耀祥").code)
     feng, path = visitor("feng"), f"/units/{BRANCH}/cards"
     assert f'href="{path}"' in feng.open(f"/units/{BRANCH}")
@@ -56,7 +56,7 @@ def test_a_branch_prints_cards_for_all_its_members_and_keeps_the_valid_ones(visi
         assert sorted(acts) == ["card.issued"] * 9 + ["card.printed"] * 2
 
 
-def test_card_of_a_staff_member_is_visible_only_to_them_and_the_office(visitor, in_db):
+def test_card_of_a_staff_member_is_visible_only_to_its_owner_and_the_office(visitor, in_db):
     key, code = in_db(lambda: (member("温家兴").id, issue("温家兴").code))
     feng, path = visitor("feng"), f"/members/{key}/card"
     assert "另有工作角色" in feng.open(path, 403)

@@ -30,7 +30,7 @@ def leave_the_party(holder):
     enter(holder.member, FactKind.LEFT_PARTY, str(today()))
 
 
-def test_the_last_holder_of_an_essential_role_stays_until_there_is_a_successor(context):
+def test_last_holder_of_an_essential_role_cannot_be_removed_without_a_successor(context):
     for login, by in LAST.items():
         for act in (end_role, disable):
             with pytest.raises(RuleBroken, match="请先授权接任的人"):  # the action itself must roll back
@@ -68,7 +68,7 @@ def test_village_grant_does_not_fill_an_essential_town_role(context):
     assert vacancies() == [Role.VERIFIER]
 
 
-def test_death_blocks_sign_in_and_feeds_until_the_fact_is_withdrawn(visitor, in_db):
+def test_recorded_death_blocks_sign_in_and_calendar_feeds_until_it_is_withdrawn(visitor, in_db):
     wen = visitor("wen")
     wen.fill_in("/calendar/feeds", kind="town")
     feed = re.search(r"/feeds/[^\s\"]+\.ics", wen.open("/calendar/feeds").html).group(0)
@@ -82,7 +82,7 @@ def test_death_blocks_sign_in_and_feeds_until_the_fact_is_withdrawn(visitor, in_
     visitor().open(feed)
 
 
-def test_vacant_essential_role_is_reported_and_refilled_with_admin_slip(app, visitor, in_db):
+def test_vacant_essential_role_is_reported_and_filled_by_the_admin_slip_command(app, visitor, in_db):
     in_db(lambda: end_without_successor("aan"))
     assert "没有在职的安全管理员能登录" in visitor("axi").open("/")
     run = app.test_cli_runner().invoke

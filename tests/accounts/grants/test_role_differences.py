@@ -159,7 +159,7 @@ def test_accepted_role_difference_is_shown_on_the_review_page_but_on_no_desk(vis
     assert "工作未交接" not in lin.open("/")
 
 
-def test_secretary_without_an_account_can_be_accepted_in_the_review(visitor, in_db):
+def test_review_can_accept_that_a_secretary_needs_no_account(visitor, in_db):
     in_db(lambda: made_head("罗耀祥"))
     security, line = visitor("aan"), "书记罗耀祥还不能登录"
     assert line in security.open("/")

@@ -72,7 +72,7 @@ def test_granting_and_ending_a_role_take_effect_at_the_next_request(in_db, visit
     assert "已经终止" in security.fill_in(f"/grants/{key}/end", reason="借调结束", status=422)
 
 
-def test_a_grant_holds_from_its_first_day_to_its_last(context):
+def test_grant_is_effective_from_its_first_day_through_its_last(context):
     grant = give("ji", Role.RECORDER, "东二", since=date(2026, 3, 2), until=date(2026, 3, 3))
     for day, expected in ((1, False), (2, True), (3, True), (4, False)):
         on = date(2026, 3, day)
@@ -125,7 +125,7 @@ def test_secretary_can_delegate_the_role_and_end_the_delegation(visitor, in_db):
         assert one(Entry, act="grant.delegated").seq < one(Entry, act="grant.ended").seq
 
 
-def test_the_review_lists_every_standing_grant_and_is_recorded(visitor, in_db):
+def test_grant_review_lists_every_current_grant_and_is_logged(visitor, in_db):
     security = visitor("aan")
     page = security.open("/grants/review")
     assert page.html.count("□ 保留") == 15
@@ -171,7 +171,7 @@ def test_expiring_grant_is_listed_until_a_valid_renewal_exists(context):
     assert expiring_grants(today(), soon) == []
 
 
-def test_village_covers_for_a_branch_without_active_staff(person):
+def test_village_looks_after_a_branch_that_has_no_active_staff(person):
     looked_after = select(Unit.short_name).where(Unit.id.in_(units_looked_after(person("wen"), today())))
     assert set(db.session.scalars(looked_after)) == {"樵东村", "东二"}
     for happens in (

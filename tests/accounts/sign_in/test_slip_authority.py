@@ -29,7 +29,7 @@ def test_branch_slip_becomes_invalid_when_its_issuer_loses_the_permission(visito
     assert "不能用了" in halfway.fill_in("/activate/password", status=422, password=FRESH, repeated=FRESH)
 
 
-def test_slip_issued_by_the_administrator_stays_valid_after_a_new_role(visitor, in_db):
+def test_slip_from_the_administrator_stays_valid_when_the_account_gains_a_role(visitor, in_db):
     code = in_db(lambda: slip_from("axi"))
     in_db(CHANGES["the holder joins the office"])
     assert activate(visitor(), code).status == 303

@@ -226,7 +226,7 @@ def test_pages_stay_locked_until_the_second_factor_is_entered(visitor, authentic
     feng.open("/me")
 
 
-def test_signing_in_again_within_a_page_asks_for_the_second_factor(visitor, authenticator):
+def test_sign_in_dialog_asks_for_the_second_factor(visitor, authenticator):
     feng = visitor("feng")
     page = feng.open("/suggestions/new")
     feng.post("/sign-out")

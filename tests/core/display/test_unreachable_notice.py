@@ -16,7 +16,7 @@ from xiqiao.core.display.qr_codes import is_bare_ip, is_loopback
         ("192.168.1.20:5000", False, ""),
     ],
 )
-def test_unreachable_notice_depends_on_the_host(pytestconfig, host, goes_home, warning):
+def test_warning_about_an_unreachable_url_depends_on_its_host(pytestconfig, host, goes_home, warning):
     templates = Environment(loader=FileSystemLoader(pytestconfig.rootpath / "templates"), autoescape=True)
     templates.filters.update(is_bare_ip=is_bare_ip, is_loopback=is_loopback)
 

@@ -59,7 +59,7 @@ def test_an_asset_is_compressed_once_and_only_for_browsers_that_accept_it(app, m
     assert client.get(address).data == content
 
 
-def test_page_loads_only_shared_feature_and_requested_assets(app):
+def test_page_loads_only_the_styles_and_scripts_that_it_needs(app):
     for path, names in (
         ("/rules", "app.css htmx.min.js app.js marks.js"),
         ("/meetings", "app.css meetings.css htmx.min.js app.js uploads.js writing.js marks.js"),

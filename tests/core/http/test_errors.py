@@ -71,7 +71,7 @@ def test_exceptions_are_mapped_to_their_http_status(app, visitor):
 
 @pytest.mark.own_app
 @pytest.mark.both_engines
-def test_a_deletion_that_a_foreign_key_forbids_is_refused_without_a_message_of_success(app, visitor):
+def test_deletion_blocked_by_a_foreign_key_returns_409_and_no_success_message(app, visitor):
     @app.post("/delete")
     @public
     def delete_member():
@@ -157,7 +157,7 @@ def test_kept_texts_returns_long_and_multiline_values_but_no_secrets(app):
         assert form_page() is None, "a sign-in must not lead to an address that cannot be opened"
 
 
-def test_kept_texts_omit_an_events_hidden_time_but_include_typed_opening_hours(app):
+def test_kept_texts_omit_the_hidden_event_time_but_include_typed_opening_hours(app):
     sent = {"hours": "2031-12-05T01:00:00+00:00/2031-12-05T03:00:00+00:00", "opening_hours": LONG}
     with app.test_request_context("/session/keep", method="POST", data=sent):
         assert kept_texts() == [LONG]

@@ -30,7 +30,7 @@ def test_session_cookie_is_httponly_and_samesite_lax(visitor):
     assert "SameSite=Lax" in cookie
 
 
-def test_file_download_clears_the_awaited_cookie(visitor):
+def test_file_download_clears_the_cookie_named_awaited(visitor):
     feng = visitor("feng")
     feng.client.set_cookie("awaited", "1")
     for path, is_file in (("/calendar/events/1", False), ("/calendar/events/1/event.ics", True)):
@@ -56,7 +56,7 @@ def test_intranet_view_may_set_its_own_csp_but_cannot_allow_caching(app, visitor
 
 
 @pytest.mark.own_app
-def test_cache_max_age_is_extended_if_the_phones_clock_is_ahead(app, visitor, monkeypatch):
+def test_cache_max_age_is_extended_if_the_phone_clock_is_ahead(app, visitor, monkeypatch):
     monkeypatch.setattr("xiqiao.core.http.headers.now", lambda: datetime.fromtimestamp(100, UTC))
     app.get("/kept")(cached_by_phones("X-Time", 60)(public(lambda: "")))
     for time, caching in (("107000", "private, max-age=67"), ("1", "private, max-age=60"), ("x", "no-store")):

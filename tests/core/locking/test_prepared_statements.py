@@ -60,7 +60,7 @@ def test_read_only_connection_refuses_writes_even_after_set_read_write(context):
         assert read(NAME) == ["冯月好"]
 
 
-def test_lost_reader_connection_raises_and_the_next_read_works(context):
+def test_reading_works_again_after_a_lost_connection(context):
     with reading(), db.engine.connect() as lost:
         process = lost.scalar(text("SELECT pg_backend_pid()"))
         read(f"SELECT pg_terminate_backend({process}, 5000)")

@@ -54,7 +54,7 @@ def test_readers_and_writers_use_separate_connections(visitor, statements):
 
 
 @on_sqlite
-def test_the_database_refuses_to_write_for_readers_on_any_connection(context):
+def test_database_refuses_writes_in_reading_mode_on_any_connection(context):
     change = update(Account).values(version=Account.version)
     with reading(), db.engine.connect() as reader:
         assert is_reading()
@@ -92,7 +92,7 @@ def test_request_commits_only_if_it_checked_a_permission_and_succeeded(app, visi
 
 
 @pytest.mark.own_app
-def test_write_afterwards_runs_in_order_even_if_the_request_is_refused(app, visitor, in_db):
+def test_deferred_writes_run_in_order_even_if_the_request_is_refused(app, visitor, in_db):
     def append(sign):
         return lambda session: session.execute(update(Account).values(name=Account.name + sign))
 
@@ -106,7 +106,7 @@ def test_write_afterwards_runs_in_order_even_if_the_request_is_refused(app, visi
     assert in_db(lambda: account("feng").name) == "冯月好甲乙"
 
 
-def test_write_queue_times_out_behind_a_writer_of_any_process(tmp_path):
+def test_write_queue_times_out_while_any_process_is_writing(tmp_path):
     own, other = (WriteQueue(tmp_path / "queue") for _ in range(2))
     turn = own.join(0)
     for queue in (own, other):

@@ -89,7 +89,7 @@ JUSTIFY
     )
 
 
-def test_signatures_come_two_per_line_and_three_or_more_share_one_date():
+def test_signatures_are_set_two_per_line_and_share_one_date_if_there_are_more_than_two():
     assert (
         outline(blocks.Signatures("甲乙"), blocks.Signatures("甲乙丙", has_seal=True), blocks.Gap())
         == """
@@ -106,7 +106,7 @@ JUSTIFY
     )
 
 
-def test_short_table_is_not_split_and_long_table_ends_with_the_signature():
+def test_page_breaks_do_not_split_a_short_table_or_separate_a_table_from_its_signature():
     assert (
         outline(
             blocks.Facts([("地点", "一\n二")]),
@@ -173,7 +173,7 @@ def test_pasted_table_of_more_than_five_rows_may_break_across_pages():
     assert [outline(blocks.Grid([row] * count)).count("keep_with_next") for count in (5, 6)] == [4, 0]
 
 
-def test_photographs_come_two_per_row_and_tall_ones_are_scaled_down():
+def test_photographs_are_placed_two_per_row_and_tall_ones_are_scaled_down():
     def photograph(height):
         return blocks.Picture(f"高{height}", str, lambda: picture(size=(74, height)))
 
@@ -220,7 +220,7 @@ def test_first_paper_sets_the_page_orientation_and_margins():
         assert " ".join([section.orientation.name, *millimetres]) == sizes
 
 
-def test_draft_pages_have_the_mark_and_a_page_number_at_the_outer_edge():
+def test_draft_pages_have_a_draft_mark_and_a_page_number_at_the_outer_edge():
     document = drawn(Paper("甲", [], mark="草稿"), Paper("乙", []))
     (section,) = document.sections
     margins = section.header, section.even_page_header, section.footer, section.even_page_footer

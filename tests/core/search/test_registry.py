@@ -51,7 +51,7 @@ def test_search_ranks_closest_hits_first_and_links_to_the_full_list(found):
     ]
 
 
-def test_only_names_match_by_one_letter_by_sound_or_with_an_honorific(found):
+def test_single_letters_homophones_and_honorifics_match_only_names_of_people(found):
     for group in ("人", "活动"):
         offer(group, "温 老林 林 jiaxing 12月党课 12月课 jiaxin")
     offer(CONTENT, "jia 1党课12月")
@@ -142,7 +142,7 @@ def test_search_for_today_follows_the_current_date(person, monkeypatch):
         assert find_rows(build, ["今天"], person("hebo")) == [(today(),)]
 
 
-def test_search_key_matching_uses_only_the_first_five_typed_words(context):
+def test_search_key_is_matched_against_only_the_first_five_typed_words(context):
     assert search_key("A红棉", "Ｂ") == " a红棉 ahongmian ahm b"
     key = literal(unit_search_key("樵东村东一支部", "东一"))
     for text, is_matching, is_named in (

@@ -72,7 +72,7 @@ def pages_of(visitor):
 
 @pytest.mark.both_engines
 @pytest.mark.parametrize("pair", PAIRS)
-def test_users_with_the_same_roles_see_only_their_own_villages_rows(visitor, in_db, monkeypatch, pair):
+def test_users_with_the_same_roles_share_statements_but_see_their_own_data(visitor, in_db, monkeypatch, pair):
     in_db(work_in_both_villages)
     in_db(lambda: give_only(PAIRS[pair]))
     first, second = map(visitor, PAIRS[pair])
@@ -100,7 +100,7 @@ def test_shared_statement_does_not_leak_rows_between_villages(visitor, in_db):
             secretary.open(f"/{kind}/{other}", status=404)
 
 
-def test_statement_built_for_another_person_uses_that_persons_values(app, in_db):
+def test_meetings_query_uses_the_given_person_instead_of_the_signed_in_user(app, in_db):
     in_db(work_in_both_villages)
     with app.test_request_context():
         login_user(person("wen"))

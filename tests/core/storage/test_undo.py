@@ -59,7 +59,7 @@ def test_undo_of_a_row_changed_twice_restores_its_first_values(context):
     assert (take_back(act), stored_rows(), remembered_act("act", LONG_AGO)) == (True, old_rows, None)
 
 
-def test_remembered_act_finds_the_latest_act_and_expired_acts_are_deleted(context):
+def test_latest_undo_record_is_found_and_expired_records_are_deleted(context):
     end = LONG_AGO + RETENTION
     for about, at in (("old", LONG_AGO - ONE_DAY), ("act", LONG_AGO), ("act", end), ("other", end)):
         with remembered(about, at):
@@ -69,7 +69,7 @@ def test_remembered_act_finds_the_latest_act_and_expired_acts_are_deleted(contex
     assert [act and (act.about, act.at) for act in acts] == [("act", end), ("act", end), None]
 
 
-def test_a_guard_refuses_only_contradictions_that_the_undo_would_cause(context, monkeypatch):
+def test_guard_refuses_an_undo_only_if_it_would_cause_a_contradiction(context, monkeypatch):
     with remembered("act", now()):
         account("feng").name = "别人"
     act = remembered_act("act", LONG_AGO)
@@ -119,7 +119,7 @@ def test_undo_ignores_changes_that_were_rolled_back_to_a_savepoint(context):
 
 
 @pytest.mark.both_engines
-def test_rows_that_the_database_deleted_by_cascade_come_back(context):
+def test_undo_restores_rows_that_were_deleted_by_cascade(context):
     event = published(wants_reply=True)
     excuse(event, "何炳坤")
     old_rows = stored_rows()
@@ -128,7 +128,7 @@ def test_rows_that_the_database_deleted_by_cascade_come_back(context):
     assert (take_back(act), stored_rows()) == (True, old_rows)
 
 
-def test_a_row_that_was_deleted_since_prevents_the_undo(context):
+def test_undo_is_refused_if_a_changed_row_was_deleted_afterwards(context):
     with remembered("act", now()):
         one(Suggestion, id=1).text = "改了"
     db.session.execute(delete(Suggestion))

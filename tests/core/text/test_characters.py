@@ -32,7 +32,7 @@ from xiqiao.imports.exports.workbooks import Sheet, write_workbook
         )},
     }.items(),
 )  # fmt: skip
-def test_cleaned_normalises_lookalikes_and_drops_invisible_characters(text, expected):
+def test_cleaning_normalises_lookalikes_and_drops_invisible_characters(text, expected):
     assert cleaned(text) == expected
 
 
@@ -41,7 +41,7 @@ def test_cleaned_normalises_lookalikes_and_drops_invisible_characters(text, expe
 @example("甲\ufe0f\u200d👩")
 @example("👨\u200b\u200d👩")
 @example("吉\u200b\U000e0100")
-def test_cleaning_is_idempotent_and_for_documents_yields_valid_xml(text):
+def test_cleaning_is_idempotent_and_document_text_is_valid_xml(text):
     clean_text = cleaned(text)
     assert cleaned(clean_text) == clean_text == for_documents(clean_text)
     etree.Element("text").text = for_documents(text)
@@ -74,7 +74,7 @@ def test_plain_signs_normalises_full_width_digits_and_punctuation(text, read):
         "王大明": "王⼤明", "工作方案": "工作\u00ad方案", "aed2": "AED２",
     }.items(),
 )  # fmt: skip
-def test_folded_makes_lookalike_words_equal(text, other_text):
+def test_lookalike_words_are_equal_after_folding(text, other_text):
     assert folded(text) == folded(other_text)
 
 

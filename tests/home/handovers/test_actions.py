@@ -86,7 +86,9 @@ def test_handover_after_an_election_gives_the_new_secretary_the_role_and_tasks(v
     ("leaving", "values", "undoing"),
     [("facts/new/died", {}, "withdraw"), ("transfer", {"to_id": "0", "destination": "乐从镇"}, "correct")],
 )
-def test_handover_after_a_mistaken_departure_can_be_withdrawn(visitor, in_db, roles, leaving, values, undoing):
+def test_handover_can_be_withdrawn_if_the_departure_was_recorded_by_mistake(
+    visitor, in_db, roles, leaving, values, undoing
+):
     with in_db:
         issue_card(member("冯月好"), by=account("lin"), at=now())
         page_of_member, heir = f"/members/{member('冯月好').id}", account("mai").id
@@ -200,7 +202,7 @@ def test_hand_back_proposes_only_the_work_that_was_taken_over(context):
     assert staying() == set()
 
 
-def test_read_confirm_and_withdraw_permissions_of_a_handover_are_as_expected(context, person):
+def test_only_permitted_users_may_read_confirm_or_withdraw_a_handover(context, person):
     """People who are replaced withdraw only a handover that they sent, and nobody else's authority."""
     logins = sorted(db.session.scalars(select(Account.login)))
 
@@ -244,7 +246,7 @@ def test_handover_can_be_withdrawn_until_the_end_of_its_seventh_day(context):
 
 
 @pytest.mark.parametrize("is_own", [True, False])
-def test_handover_replaces_a_places_phone_only_if_it_was_the_leavers(context, is_own):
+def test_handover_replaces_the_phone_of_a_place_only_if_it_belongs_to_the_leaver(context, is_own):
     hall, elsewhere = one(Place, id=7), one(Place, id=1)
     hall.contact = elsewhere.contact = "冯月好"
     hall.phone = account("feng").phone if is_own else "075786800000"
@@ -263,7 +265,7 @@ CLERKS = (
 
 
 @pytest.mark.parametrize(("ends", "before", "after"), CLERKS)
-def test_successor_gets_a_role_once_with_the_later_end_date(context, ends, before, after):
+def test_handover_merges_duplicate_grants_and_keeps_the_later_end_date(context, ends, before, after):
     held(Role.RECORDER, "feng").until = ends
     for short, until in before:
         give("mai", Role.RECORDER, short, until=until)
@@ -338,7 +340,7 @@ def test_handover_moves_or_ends_all_work_and_withdrawal_restores_it(visitor, in_
     assert lin.open(path).words == first_page.words
 
 
-def test_handover_replaces_an_events_phone_only_if_it_was_the_leavers(context):
+def test_handover_replaces_the_phone_of_an_event_only_if_it_belongs_to_the_leaver(context):
     """Its poster opens without signing in."""
     phones = {"": "", "0757-86800000": "0757-86800000", account("feng").phone: account("mai").phone}
     events = {phone: published("东一", contact="冯月好", contact_phone=phone) for phone in phones}
@@ -357,14 +359,14 @@ def test_handover_replaces_an_events_phone_only_if_it_was_the_leavers(context):
     assert (told["old"], told["new"]) == ("冯月好", "麦小苗")
 
 
-def test_successor_with_a_delegated_or_future_role_gets_it_at_once(context):
+def test_handover_grants_a_role_at_once_despite_a_delegated_or_future_grant(context):
     give("zhou", Role.VERIFIER, "西樵镇", since=soon(30))
     lend(to="zhou", by="wu")
     handed_over("wu", "zhou")
     assert (roles_of("wu"), roles_of("zhou")) == (set(), {"党建办干事（西樵镇）", "复核人（西樵镇）"})
 
 
-def test_handover_is_refused_for_an_admin_a_disabled_account_or_a_second_time(context):
+def test_handover_is_refused_if_the_successor_is_ineligible_or_another_is_pending(context):
     sent = handover_sent()
     for login, heir, sentence in (("wen", "axi", "系统管理员不能兼任"), ("feng", "hebo", "还在等确认")):
         with pytest.raises(RuleBroken, match=sentence):

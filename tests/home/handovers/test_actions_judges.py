@@ -31,7 +31,7 @@ def test_judge_seat_is_ended_not_handed_over_once_scoring_has_begun(context):
     assert judge_of(loaded(round_.id), JUDGES[1]).is_active
 
 
-def test_handover_is_refused_if_scoring_began_while_it_waited(context):
+def test_pending_handover_cannot_be_confirmed_once_scoring_has_begun(context):
     round_ = planned()
     sent = sent_for(JUDGES[1], "gu")
     round_.stage = Stage.SCORING
@@ -39,7 +39,7 @@ def test_handover_is_refused_if_scoring_began_while_it_waited(context):
         confirmed(f"/{sent.id}")
 
 
-def test_handover_skips_duplicate_judge_seats_and_rounds_past_scoring(context):
+def test_handover_adds_no_duplicate_judge_and_ignores_rounds_that_are_already_scored(context):
     round_ = planned()
     handed_over(JUDGES[1], JUDGES[2])
     assert sum(judge.is_active for judge in loaded(round_.id).judges) == len(JUDGES) - 1

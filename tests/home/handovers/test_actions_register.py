@@ -95,7 +95,9 @@ def test_withdrawing_a_post_keeps_unrelated_handovers(context):
 @pytest.mark.parametrize(
     ("name", "to", "is_opened"), [("温家兴", "东二", False), ("温家兴", "西一", True), ("冯月好", "东二", True)]
 )
-def test_transfer_opens_the_handover_form_only_if_a_role_is_left_behind(visitor, in_db, name, to, is_opened):
+def test_transfer_opens_the_handover_form_only_if_the_member_has_a_role_to_hand_over(
+    visitor, in_db, name, to, is_opened
+):
     """温家兴 is 书记 of the village of 东一 and 东二; 冯月好 is the clerk of 东一."""
     with in_db:
         task_given("东一", owner=name)

@@ -67,7 +67,7 @@ def test_duties_link_redirects_with_its_year_and_quarter_preserved(visitor):
     assert office.open("/duties?year=2026&quarter=3", 303).location == "/duties/1?year=2026&quarter=3"
 
 
-def test_a_merged_branch_counts_only_for_the_months_that_it_completed(context):
+def test_merged_branch_is_not_counted_in_the_months_after_the_merger(context):
     bare()
     enable("东二", "西一")
     final("东二", date(2026, 1, 5), "members_meeting")

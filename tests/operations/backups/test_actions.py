@@ -37,7 +37,7 @@ def reseal(backup) -> None:
 
 
 @pytest.mark.both_engines
-def test_a_backup_holds_database_and_files_with_their_digests(run, app, attachment, settings, engine):
+def test_backup_contains_the_database_and_attachments_with_their_digests(run, app, attachment, settings, engine):
     code, output = run("backup", "create")
     assert code == 0, output
     with app.app_context():
@@ -152,7 +152,7 @@ def test_incomplete_backup_is_neither_listed_nor_drilled(run, backup, settings):
     assert "缺少清单" in run("doctor")[1]
 
 
-def test_a_backup_that_fails_leaves_nothing(run, attachment, settings, monkeypatch):
+def test_failed_backup_leaves_no_files_behind(run, attachment, settings, monkeypatch):
     for breaks in ("dump", "copy_files", "sync_tree"):
         with monkeypatch.context() as patch:
             patch.setattr(backups, breaks, Mock(side_effect=OSError(28, "No space left on device")))

@@ -122,7 +122,7 @@ def test_a_damaged_or_lost_database_can_be_restored(run, app, backup, settings, 
 
 
 @of_either
-def test_a_restore_that_fails_leaves_the_present_data(run, app, backup, monkeypatch):
+def test_failed_restore_leaves_the_current_data_unchanged(run, app, backup, monkeypatch):
     former_data = everything(app)
 
     def disk_full(*_: object) -> None:
@@ -136,7 +136,7 @@ def test_a_restore_that_fails_leaves_the_present_data(run, app, backup, monkeypa
 
 
 @of_either
-def test_a_backup_of_a_newer_program_is_refused(run, app):
+def test_restore_refuses_a_backup_from_a_newer_version(run, app):
     with app.app_context():
         db.session.execute(text("UPDATE alembic_version SET version_num = '9999'"))
         db.session.commit()

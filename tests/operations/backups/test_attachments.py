@@ -25,7 +25,7 @@ from xiqiao.operations.schema import MIGRATIONS
 from xiqiao.organisation.models import Unit
 
 
-def test_every_table_with_attachments_is_listed_in_records():
+def test_records_constant_lists_every_table_with_attachments():
     tables = [
         table
         for table in db.metadata.tables.values()
@@ -68,7 +68,7 @@ def test_restore_uses_any_intact_copy_and_reports_lost_attachments(app, run, in_
     assert "有 1 个附件的内容变了或读不出：单位 3。" in run("doctor")[1]
 
 
-def test_a_lost_attachment_blocks_no_upgrade(app, run, attachment, settings):
+def test_lost_attachment_does_not_block_an_upgrade(app, run, attachment, settings):
     with app.app_context():
         downgrade(directory=str(MIGRATIONS), revision="-1")
     damage(settings.files_folder, attachment)

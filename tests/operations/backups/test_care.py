@@ -91,7 +91,7 @@ def test_refusal_to_serve_as_root_suggests_the_program_not_the_wrapper(monkeypat
 
 
 @with_owners
-def test_backup_folder_of_another_user_gets_a_chown_hint(house, monkeypatch):
+def test_backup_commands_suggest_chown_if_another_user_owns_the_backup_folder(house, monkeypatch):
     launcher.prepare_instance(house)
     user_id, user = (1, "daemon") if os.geteuid() == NOBODY else (NOBODY, "nobody")  # not the folder's owner
     monkeypatch.setattr(os, "geteuid", lambda: user_id)
@@ -100,7 +100,7 @@ def test_backup_folder_of_another_user_gets_a_chown_hint(house, monkeypatch):
 
 
 @as_root
-def test_backups_of_another_user_get_a_chown_hint_from_doctor_and_list(app, backup, settings, monkeypatch):
+def test_doctor_and_backup_list_suggest_chown_if_another_user_owns_a_backup(app, backup, settings, monkeypatch):
     """The service's user had another number there, so that the new one cannot open them."""
     (settings.backups / "2026-12-23-020000").mkdir()  # its manifest is not seen
     os.chown(settings.backups / "2026-12-23-020000", NOBODY, NOBODY)
@@ -141,7 +141,7 @@ def test_missing_secret_key_is_regenerated_only_with_new_key(house, monkeypatch)
     assert (house / "secret_key").exists()
 
 
-def test_a_backup_disk_that_is_missing_is_not_replaced_by_a_folder(app, tmp_path, monkeypatch):
+def test_backup_is_refused_if_the_backup_disk_is_not_mounted(app, tmp_path, monkeypatch):
     disk = tmp_path / "disk"
     app.config["SETTINGS"] = replace(app.config["SETTINGS"], backup_folder=str(disk))
     with app.app_context():
@@ -227,7 +227,7 @@ def test_doctor_warns_before_the_certificate_expires(house, monkeypatch):
             assert levels == [level], days
 
 
-def test_systemd_unit_listens_on_localhost_only_behind_https(house):
+def test_systemd_unit_restricts_the_host_to_localhost_when_https_is_on(house):
     alone = load_settings()
     assert "HOST=0.0.0.0\n" in unit_file(alone)
     assert '/bin/xiqiao" run' in unit_file(alone), "the folder of the program may have a space"
@@ -236,7 +236,7 @@ def test_systemd_unit_listens_on_localhost_only_behind_https(house):
     assert f"ReadWritePaths={house} '-/mnt/My Passport'\n" in behind
 
 
-def test_install_refuses_to_replace_another_installations_service(tmp_path, monkeypatch):
+def test_install_refuses_to_replace_the_service_of_another_installation(tmp_path, monkeypatch):
     monkeypatch.setattr(systemd, "WRAPPER_PATH", tmp_path / "command")
     former_program = tmp_path / "former town/.venv/bin/xiqiao"
     command = systemd.WRAPPER.format(user="xiqiao", data=SERVICE_INSTANCE, program=shlex.quote(str(former_program)))

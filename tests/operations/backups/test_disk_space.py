@@ -42,7 +42,7 @@ def test_backup_and_restore_are_refused_early_without_disk_space(run, backup, se
 
 
 @pytest.mark.parametrize("command", [("create",), ("restore", "{name}", "--yes")])
-def test_disk_filling_up_mid_copy_gives_a_message_and_no_leftovers(app, run, backup, settings, tmp_path, command):
+def test_full_disk_during_a_copy_is_reported_and_leaves_no_partial_files(app, run, backup, settings, tmp_path, command):
     """The driver's own error: here files may not grow beyond half of the database."""
     arguments, output_file = [word.format(name=backup.name) for word in command], tmp_path / "said"
     limit = settings.sqlite_path.stat().st_size // 2
@@ -91,7 +91,7 @@ def test_interrupted_backup_leaves_no_files_once_the_next_backup_has_run(
 
 @pytest.mark.both_engines
 @pytest.mark.usefixtures("file_clock")
-def test_leftovers_are_deleted_unless_another_copy_is_running(app, attachment, settings):
+def test_leftover_files_are_deleted_unless_another_copy_is_in_progress(app, attachment, settings):
     """A restore's copy of the database, too: nobody else would ever remove it."""
     settings.backups.mkdir()
     upload = settings.files_folder / attachment[:2] / ".part-abc"
@@ -123,7 +123,7 @@ def test_without_file_locks_only_old_leftovers_are_deleted(app, attachment, sett
 
 
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
-def test_a_database_that_a_killed_drill_left_is_dropped(context, backup, settings):
+def test_leftover_database_of_a_killed_drill_is_dropped(context, backup, settings):
     database = databases.restore_dump(backup.folder)
     with copying(settings.backups, lambda _: None):
         create_backup()
@@ -137,7 +137,7 @@ def names() -> list[str]:
         return list(connection.exec_driver_sql("SELECT datname FROM pg_database").scalars())
 
 
-def test_an_upload_that_does_not_fit_leaves_nothing(context, settings, monkeypatch):
+def test_upload_to_a_full_disk_leaves_no_partial_file(context, settings, monkeypatch):
     monkeypatch.setattr(store.os, "fsync", Mock(side_effect=OSError(28, "No space left on device")))
     with pytest.raises(OSError, match="No space"):
         store.store_content(b"a photograph")

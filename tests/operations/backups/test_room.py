@@ -33,7 +33,7 @@ def warnings() -> str:
     return "".join(sentences)
 
 
-def test_backups_share_attachments_by_hard_links_and_each_is_complete(context, disk):
+def test_each_backup_is_complete_although_attachments_are_shared_by_hard_links(context, disk):
     old = stored_file(1).digest
     made(2)
     new = stored_file(2).digest
@@ -57,7 +57,7 @@ def test_backup_takes_an_intact_copy_of_each_damaged_or_lost_attachment(context,
 
 
 @pytest.mark.parametrize("has_links", [True, False])
-def test_full_disk_removes_the_oldest_backups_and_doctor_warns(context, disk, has_links):
+def test_oldest_backups_are_removed_when_the_disk_is_full_and_doctor_warns(context, disk, has_links):
     disk.has_links = has_links
     stored_file(1, 4_000_000)
     former_names = made(5)
@@ -110,7 +110,7 @@ def test_no_backup_is_removed_if_that_would_not_free_enough_space(context, disk)
     assert names() == former_names
 
 
-def test_only_intact_copy_of_an_attachment_is_not_removed_for_space(context, disk):
+def test_freeing_space_never_removes_the_last_intact_copy_of_an_attachment(context, disk):
     disk.has_links = False
     digest = stored_file(1).digest
     made(5)

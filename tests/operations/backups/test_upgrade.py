@@ -199,7 +199,7 @@ def test_upgrade_is_refused_while_a_server_uses_the_database(run, app, migration
         assert not list_backups()
 
 
-def test_a_backup_of_the_older_schema_restores_and_says_to_upgrade(run, app, migrations):
+def test_restoring_a_backup_with_an_older_schema_tells_the_user_to_upgrade(run, app, migrations):
     assert run("upgrade")[0] == 0
     with app.app_context():
         (backup,) = list_backups()
@@ -249,7 +249,7 @@ def test_first_release_data_survive_upgrade_and_downgrade(context):
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_a_migration_that_leaves_dangling_references_changes_nothing(context, migrations):
+def test_migration_that_leaves_dangling_references_is_rolled_back(context, migrations):
     migrate(upgrade, "head")
     (migrations / "versions/scratch3.py").write_text(DANGLING)
     with pytest.raises(SystemExit):
@@ -352,7 +352,7 @@ def test_upgrade_revives_expired_cards_unless_they_were_replaced(context):
     assert [card_of(code) is not None for code in codes] == [True, False, True]
 
 
-def test_upgrade_keeps_a_sheet_reopened_for_one_indicator(context):
+def test_upgrade_preserves_which_indicator_of_a_sheet_was_reopened(context):
     round_, _ = announced()
     sheet, contested = submitted_sheets(1)[0], indicator(round_, "3")
     reopening = reopen_sheet(sheet, "异议成立", only=contested, by=person("lin"), at=now())
@@ -426,7 +426,7 @@ def test_upgrade_takes_the_issuer_of_open_slips_from_the_audit_log(context):
     assert db.session.scalars(issuers).all() == expected
 
 
-def test_upgrade_marks_drafts_as_answered_and_skips_submitted_records(context):
+def test_upgrade_marks_questions_as_answered_in_drafts_but_not_in_submitted_records(context):
     ready("东一")
     awaiting("东一")
     db.session.commit()

@@ -40,7 +40,7 @@ def test_privacy_notice_says_that_town_readers_see_the_yearbook_roll(visitor, in
     assert "镇级查阅人在支部工作手册里看得到姓名、性别、身份、入党和转正日期、党小组" in readers
 
 
-def test_privacy_notice_says_that_a_task_owner_sees_the_problem(visitor, in_db):
+def test_privacy_notice_says_that_a_task_owner_sees_the_problem_behind_the_task(visitor, in_db):
     with in_db:
         draft = ready("东一", kinds=("life_meeting",))
         give_task(draft, None, Task(text="改进作风", owner_name="何炳坤", problem="说话难听"))

@@ -147,6 +147,6 @@ def test_half_scored_round_can_be_finished_with_correct_results(visitor, lin, in
     assert "74.83" in lin.open("/rounds/1/results")
 
 
-def test_reporters_are_kept_until_the_office_decides(lin, in_db):
+def test_reporters_are_not_erased_after_an_upgrade_until_the_office_decides(lin, in_db):
     assert in_db(lambda: in_force(FORGETTING)) is False
     assert "/privacy/forgetting" in lin.open("/")

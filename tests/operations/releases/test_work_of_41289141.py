@@ -153,7 +153,7 @@ def test_merger_from_the_old_release_can_be_undone(lin, in_db):
     assert in_db(end_and_branch) == (None, "机关一支部")
 
 
-def test_released_undo_link_still_moves_an_event_back(visitor, in_db):
+def test_undo_link_from_the_old_release_still_moves_an_event_back(visitor, in_db):
     """An event with one arrival had been moved from 25 to 30 December. 撤回改期 led to this filled form."""
     path = "/calendar/events/186/move"
     visitor("wen").fill_in(f"{path}?to=2026-12-25&starts=14:30&reason=撤回改期", path, is_past="y")

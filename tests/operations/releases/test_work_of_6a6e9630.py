@@ -48,7 +48,7 @@ def test_old_series_for_all_branches_also_covers_a_newly_created_branch(lin, in_
             assert db.session.scalars(days).all() == [date(2027, month, 15) for month in (1, 2, 3)], name
 
 
-def test_running_round_gets_the_same_results_as_in_the_release(lin, visitor, in_db):
+def test_running_round_gets_the_same_results_as_in_the_old_release(lin, visitor, in_db):
     """Two stations had the same name. Two judges had finished, and the third had entered one deduction."""
     sheet = visitor("judge-c").open("/sheets/1")
     assert ("樵东村新村服务站" in sheet, "门牌缺失" in sheet) == (True, True)
@@ -60,7 +60,7 @@ def test_running_round_gets_the_same_results_as_in_the_release(lin, visitor, in_
     assert stars == {1: (Decimal("94.33"), 5), 2: (95, 5), 3: (95, 5)}
 
 
-def test_old_draft_accepts_a_vote_from_the_released_form_and_keeps_its_number(visitor, in_db):
+def test_old_draft_keeps_its_number_and_accepts_a_vote_from_the_old_form(visitor, in_db):
     """The branch had one final record. In the draft of the next meeting, a vote waited to be entered."""
     recorder = visitor("feng")
     recorder.post(OPEN_VOTE_ADDRESS, act="take", form_edition="2", subject="修缮党群服务站", status=303)

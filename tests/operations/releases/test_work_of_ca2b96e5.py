@@ -80,7 +80,7 @@ def test_a_half_answered_draft_keeps_its_answers_and_becomes_final(visitor, in_d
     assert [(task["owner"], task["due_on"]) for task in content["tasks"]] == [("李丽华", "2027-01-10")]
 
 
-def test_village_criticism_is_hidden_from_inspectors_and_can_be_finalised(visitor, in_db):
+def test_village_record_with_criticism_is_hidden_from_inspectors_and_can_be_finalised(visitor, in_db):
     """No question was answered, and the release showed the text to the inspector."""
     inspector, writer = visitor("ji"), visitor("liang")
     for path in ("/meetings/2", "/search?words=租金"):
@@ -90,7 +90,7 @@ def test_village_criticism_is_hidden_from_inspectors_and_can_be_finalised(visito
     assert "才入账" not in inspector.open("/meetings/2")
 
 
-def test_village_photograph_is_hidden_from_inspectors_until_its_writer_answers(visitor, in_db):
+def test_village_photograph_is_hidden_from_inspectors_until_criticism_is_ruled_out(visitor, in_db):
     """No question was answered, and the release showed the photograph to the inspector."""
     inspector, writer = visitor("ji"), visitor("liang")
     inspector.open(PHOTOGRAPH, 403)
@@ -105,7 +105,7 @@ def test_a_submitted_lecture_keeps_its_chair_as_the_lecturer(visitor, in_db):
     assert signed_content(Clerk(visitor("feng"), "/meetings/4"), in_db)["default_lecturer"] == "温家兴"
 
 
-def test_round_with_a_bonus_is_signed_and_its_reason_stays_hidden(lin, visitor, in_db):
+def test_round_with_a_bonus_is_signed_and_the_feedback_omits_the_bonus_reason(lin, visitor, in_db):
     """Scoring had closed, and the first station had 2 points of 加分."""
     assert "两次获区级表彰" in lin.open("/rounds/1")
     lin.fill_in("/rounds/1", "/rounds/1/signing")
@@ -131,7 +131,7 @@ def test_half_scored_round_can_be_finished_with_a_bonus(lin, visitor, in_db):
     assert in_db(lambda: scores(2)) == {4: Decimal("94.33"), 5: 96, 6: 95}
 
 
-def test_uploaded_rubric_with_a_free_bonus_starts_a_round(lin, in_db):
+def test_uploaded_rubric_with_a_discretionary_bonus_can_start_a_round(lin, in_db):
     """The line reads 酌情加分，最多加5分, and the release's question for its points per time was open."""
     draft = "/rounds/short/drafts/2"
     assert draft in lin.open("/rounds/short")

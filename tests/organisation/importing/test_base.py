@@ -10,7 +10,7 @@ from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place
 
 
-def test_changing_a_source_row_outdates_the_preview(context):
+def test_preview_becomes_outdated_when_a_database_row_that_it_uses_changes(context):
     for model, kind in (
         (Unit, "units"),
         (Unit, "lecturers"),

@@ -104,7 +104,7 @@ def test_kind_form_and_short_name_are_derived_from_the_full_name():
         assert f"{kind.label} {form_by_names(kind, name).label} {short}" == facts, name
 
 
-def test_parent_is_the_one_unit_whose_name_is_a_prefix():
+def test_parent_is_the_only_unit_whose_name_is_a_prefix_of_the_full_name():
     for name, above in cases(PARENTS):
         assert unit_above(name, FINDER) is UNITS.get(above), name
 
@@ -114,7 +114,7 @@ def test_unit_kind_is_derived_from_its_type_and_its_parent():
         assert (likely_kind(word, name, UNITS[above]) or "") == (kind and UnitKind(kind)), (name, word)
 
 
-def test_form_is_derived_from_the_type_before_the_name():
+def test_unit_type_takes_precedence_over_the_name_when_deriving_the_form():
     for word, name, form in cases(FORMS):
         assert form_by_names(UnitKind.ENTERPRISE_BRANCH, word, name).label == form, name
 

@@ -67,7 +67,7 @@ def result(match):
     return match.unit.short_name if match.unit else match.question or match.why_not()
 
 
-def test_list_owner_comes_from_the_title_before_the_sheet_and_file_name():
+def test_title_takes_precedence_over_sheet_and_file_name_when_finding_the_list_owner():
     finder = ListedUnits(UNITS.values())
     for titles, found in cases(OWNERS):
         assert result(finder.find_owner(row(titles), is_branch)) == found, titles

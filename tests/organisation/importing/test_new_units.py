@@ -40,7 +40,7 @@ def roster_of(*branches):
     return book([[*HEAD, "所在支部"], *rows], "Sheet1")
 
 
-def test_roster_creates_the_branch_in_its_title_and_roll_back_removes_it(lin, in_db, new_units):
+def test_roster_import_creates_the_branch_named_in_the_title_and_roll_back_removes_it(lin, in_db, new_units):
     path = uploaded(lin, book([["西樵镇岩门村党支部党员花名册"], HEAD, ["田启明", *FACTS]], "Sheet"))
     page = lin.open(path)
     assert ("要一起设立吗" in page, "/imports/units/new" in page, new_units()) == (True, False, [])
@@ -52,7 +52,7 @@ def test_roster_creates_the_branch_in_its_title_and_roll_back_removes_it(lin, in
     assert new_units() == []
 
 
-def test_new_units_get_parents_from_their_names_and_match_on_reimport(lin, new_units):
+def test_new_units_get_parents_from_their_names_and_are_recognised_on_reimport(lin, new_units):
     content = roster_of(
         "岩门村第一党支部", "岩门村一支部", "岩门村第二党支部", "湖滨社区第一网格党支部", "樵东村东九经济社党支部",
         "中心小学党支部", "离退休干部党支部", "农村商业银行党支部", "大湾村", "东一",
@@ -90,7 +90,7 @@ def test_clerk_can_reparent_map_or_decline_a_proposed_unit(lin, in_db, new_units
     ]
 
 
-def test_branches_of_one_name_in_two_villages_stay_apart(lin, new_units):
+def test_branches_with_the_same_name_in_two_villages_are_created_separately(lin, new_units):
     sheets = {
         village: [[f"{village}党员名册"], [*HEAD, "所在支部", "党小组"], [name, *FACTS, "第一党支部", "第一小组"]]
         for village, name in (("岩门村", "田启明"), ("坪上村", "龙海生"))
@@ -106,7 +106,7 @@ def test_branches_of_one_name_in_two_villages_stay_apart(lin, new_units):
     assert "系统里都有了" in lin.open(uploaded(lin, content))
 
 
-def test_user_can_name_a_new_branch_for_a_roster_that_has_none(lin, new_units):
+def test_user_can_enter_a_new_branch_for_a_roster_that_names_no_branch(lin, new_units):
     path = uploaded(lin, book([HEAD, ["田启明", *FACTS]], "Sheet1"))
     assert "要一起设立吗" in answered_page(lin, path, unit_0="岩门村党支部")
     answered_page(lin, path)
@@ -212,7 +212,7 @@ def test_clerk_can_map_the_village_column_and_answer_for_each_village(lin, in_db
     assert "系统里都有了" in lin.open(uploaded(lin, content))
 
 
-def test_same_branch_name_in_another_villages_roster_creates_a_new_branch(lin, in_db):
+def test_same_branch_name_in_the_roster_of_another_village_creates_a_new_branch(lin, in_db):
     def titled(village, name):
         return book([[f"{village}党员名册"], [*HEAD, "所在支部"], [name, *FACTS, "第九支部"]], "Sheet1")
 
@@ -223,7 +223,7 @@ def test_same_branch_name_in_another_villages_roster_creates_a_new_branch(lin, i
         assert parent_ids == [unit(village).id for village in ("岩门村", "坪上村", "大湾村")]
 
 
-def test_station_import_assigns_branches_to_new_stations_but_moves_no_known_ones(lin, in_db, new_units):
+def test_station_import_assigns_a_branch_to_new_stations_but_not_to_existing_ones(lin, in_db, new_units):
     import_as_proposed(lin, book("所属村 站点名称|岩门 桥头党群服务站|湖滨居委会 湖滨党群服务中心", "Sheet"), "places")
     assert new_units() == ["岩门 村党组织 党总支 西樵镇", "湖滨居委会 社区党组织 党委 西樵镇"]
     rows = [
@@ -239,7 +239,7 @@ def test_station_import_assigns_branches_to_new_stations_but_moves_no_known_ones
     assert names == ["岩门", "岩门第一支部", "坪上村第一支部", "坪上村"]
 
 
-def test_roster_uploaded_as_units_links_to_the_member_import(lin):
+def test_uploading_a_roster_to_the_unit_import_shows_a_link_to_the_member_import(lin):
     assert 'href="/imports/members/new"' in lin.open(uploaded(lin, roster_of("岩门村党支部"), "units")).html
 
 
@@ -286,7 +286,7 @@ def test_declined_unit_stays_declined_until_it_is_unticked(lin, new_units):
     assert "导入 2 人" in answered_page(lin, path, without_0=None)
 
 
-def test_roster_import_asks_before_creating_a_branch_named_like_an_empty_one(lin, new_units):
+def test_roster_import_asks_before_creating_a_branch_if_an_empty_one_has_a_similar_name(lin, new_units):
     bring(lin, book("站点名称 所属单位|恒达物业党群服务站 恒达物业|星汇大厦党群服务站 星汇大厦", "Sheet"), "places")
     stored = new_units()
     path = uploaded(lin, roster_of("恒达物业管理有限公司党支部", "中心小学党支部"))

@@ -62,11 +62,11 @@ def test_missing_or_ambiguous_kind_keeps_the_kind_of_a_known_place(place):
     assert actions(batch) == [Action.SAME, Action.SAME, Action.UPDATE]
 
 
-def test_access_value_yes_is_interpreted_by_its_header():
+def test_meaning_of_yes_in_the_access_column_depends_on_the_header():
     assert [access_reader(header)("是") for header in ("是否预约", "是否开放")] == ["booking", "open"]
 
 
-def test_a_place_of_an_unknown_unit_or_kind_is_left_out(context):
+def test_place_with_an_unknown_unit_or_kind_is_a_conflict(context):
     batch = take_in(["甲站", "服务站", "没有这个村"], ["乙站", "不知道", "东一"])
     assert actions(batch) == [Action.CONFLICT, Action.CONFLICT]
     assert "还没有单位“没有这个村”" in reasons(batch)
@@ -74,7 +74,7 @@ def test_a_place_of_an_unknown_unit_or_kind_is_left_out(context):
     assert staged_rows(read_now(batch))[1].changed == {"所属单位": ["", unit("东一").name], "类别": ["", "会议室"]}
 
 
-def test_invalid_number_skips_only_its_cell(context):
+def test_invalid_number_is_skipped_and_the_rest_of_the_row_is_read(context):
     (row,) = staged_rows(take_in([*NEW[:4], "0", None, "电话本上有"]))
     assert row.action is Action.NEW
     assert ["这一格没有读入" in finding.sentence for finding in row.row_findings] == [True, True]
@@ -195,7 +195,7 @@ def test_post_in_the_unit_cell_does_not_overwrite_a_known_introduction(context):
     assert [*row.changed] == ["课题"], "the introduction now has this post"
 
 
-def test_unit_chosen_in_the_preview_replaces_the_town_as_the_lecturers_unit(context):
+def test_unit_chosen_in_the_preview_becomes_the_unit_of_the_lecturer(context):
     batch = take_in_lecturers(LECTURERS, ["关小年", "区委党校"])
     read_with_answers(batch, {}, {"区委党校": "东二"}, at=now())
     assert staged_rows(read_now(batch))[0].changed == {"所在单位": ["", unit("东二").name]}

@@ -43,7 +43,7 @@ def test_stops_are_inserted_and_moved(route, new_entries):
     assert new_entries() == ["route.stop_added", "route.stop_moved", "route.stop_moved"]
 
 
-def test_a_removed_stop_is_in_the_log_and_its_id_is_not_reused(route):
+def test_removing_a_stop_is_logged_and_its_id_is_not_reused(route):
     stop = route.stops[2]
     with pytest.raises(VersionConflict):
         remove_stop(stop, drawn_from=0, by=None)

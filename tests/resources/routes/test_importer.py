@@ -60,7 +60,7 @@ def test_route_is_imported_with_its_stops_in_order_and_rolled_back(context):
     assert route("东村半日线") is None
 
 
-def test_the_preview_says_that_several_places_have_the_name_of_a_stop(context):
+def test_preview_warns_when_a_stop_name_matches_several_places(context):
     for place in db.session.scalars(select(Place).limit(2)).all():
         place.name = "书屋"
     batch = take_in(["甲线", "乡村振兴", "书屋→码头"])
