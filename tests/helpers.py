@@ -13,8 +13,9 @@ READ_AT_START = frozenset(sys.modules)
 LONG = ("tests/journeys/", "tests/soak/", "tests/test_launch.py")
 #: Signs that the tests of a file start other processes.
 STARTS_PROCESSES = re.compile(r"\b(subprocess|forked|killed_while|office_suite|programs_started)\b")
-#: Thresholds of the garbage collector. With Python's own it takes a twentieth of a run.
-SELDOM = (100_000, 10, 10)
+#: Thresholds of the garbage collector. With Python's own it takes a twentieth of a run. Full collections must stay
+#: frequent: only they free the applications and migrations of finished tests, up to 30 MB each.
+SELDOM = (100_000, 1, 1)
 
 
 def cases(table: str) -> list[list[str]]:
