@@ -53,7 +53,7 @@ def test_desk_asks_for_the_next_holiday_notice_from_november_until_it_is_complet
     assert asked(2026, 12, 20) == [], "that a festival is worked is an answer too"
 
 
-def test_desk_links_the_clerk_to_the_reply_list_on_the_party_day(todo):
+def test_desk_of_the_clerk_has_a_link_to_the_replies_for_todays_party_day(todo):
     event = published(day=today(), title="今日党日", **whole_days())
     for other in ({"unit": "东二"}, {"day": soon(1)}, {"kinds": ["talk"]}):
         published(title="今日别的", **{"day": today()} | whole_days() | other)

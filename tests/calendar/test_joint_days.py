@@ -79,7 +79,7 @@ def test_joining_a_joint_day_replaces_the_party_day_of_the_guest_branch(visitor,
     assert event_text(loaded(own.id)).startswith("【活动恢复】")
 
 
-def test_legacy_keep_and_replace_buttons_still_work(visitor, todo):
+def test_legacy_buttons_for_answering_a_joint_day_invitation_still_work(visitor, todo):
     own, feng = own_day(), visitor("feng")
     send_released_form(feng, clashing := joint_day(), own, "keep")
     assert (on_card(), loaded(clashing.id).co_holders) == (["自己"], [])
@@ -236,7 +236,7 @@ def test_joining_is_refused_if_the_party_day_of_the_guest_branch_has_a_record(vi
 
 
 @pytest.mark.parametrize("is_invited", [False, True])
-def test_joint_record_takes_attendance_from_the_same_day_event_of_each_branch(visitor, is_invited):
+def test_joint_meeting_record_copies_the_arrivals_of_each_branch_on_that_day(visitor, is_invited):
     own, other_day = own_day(ago(500)), own_day(ago(540))
     host = joint_day(ago(500), "东二") if is_invited else published("东二", ago(500))
     for event, name in ((own, "何炳坤"), (other_day, "李丽华"), (host, "谭永福")):
@@ -251,7 +251,7 @@ def test_joint_record_takes_attendance_from_the_same_day_event_of_each_branch(vi
     assert ("现在是实到 2 人" in page, "已开始，还没有定稿" in page) == (True, True)
 
 
-def test_select_all_by_the_host_skips_members_of_the_guest_branch(visitor):
+def test_selecting_all_members_as_host_of_a_joint_day_skips_the_guest_branch(visitor):
     path = f"/calendar/events/{joint_day(ago(500)).id}/replies"
 
     def boxes(page):

@@ -24,7 +24,7 @@ from xiqiao.core.search.registry import Hit
 from xiqiao.resources.models import Place
 
 
-def test_first_event_of_a_kind_defaults_to_the_theme_that_mentions_the_kind(context):
+def test_default_theme_for_an_unused_event_kind_is_the_one_that_mentions_it(context):
     db.session.execute(delete(Event))
     one(Theme, name="为群众办实事").until_year = 2029
     for keys, name in {
@@ -43,12 +43,12 @@ def test_usual_theme_is_the_last_one_used_for_the_kind_unless_it_has_expired(con
     assert [usual_theme([kind_of("party_day")], year).name for year in (2030, 2031)] == ["做红色达人", "主题党日"]
 
 
-def test_kind_finder_matches_the_longest_names_in_text_order(context):
+def test_event_kinds_are_found_in_a_text_by_their_longest_matching_name(context):
     found = kind_finder(kinds()[1:])("民主评议暨支部委员会换届选举，民主评议党员，上党课，支部大会")
     assert default_title(found) == "民主评议党员、换届选举、党课"
 
 
-def test_the_office_is_offered_the_units_directly_below_the_town(person):
+def test_office_can_plan_events_for_the_units_directly_below_the_town(person):
 
     assert unit("樵东村") in units_to_join(unit("西樵镇"))[0]
     assert (

@@ -32,7 +32,7 @@ def plans_of(query, *arguments):
     return [str(db.session.connection().exec_driver_sql(*statement).all()) for statement in statements]
 
 
-def test_bell_and_own_agenda_queries_do_not_scan_all_events(person):
+def test_queries_for_notices_and_the_personal_calendar_do_not_scan_all_events(person):
     hebo = person("hebo")
     viewer = viewer_of(hebo)
     bell = plans_of(notices_for, viewer, hebo.id, now())

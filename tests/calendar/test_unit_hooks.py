@@ -119,7 +119,7 @@ def test_merger_hands_series_to_the_successor_and_cancels_duplicate_events(easte
     )
 
 
-def test_uses_of_a_place_lecturer_or_route_are_listed_by_their_next_event(app, repeat):
+def test_bookings_of_a_place_or_lecturer_or_route_are_sorted_by_next_date(app, repeat):
     used = {"place": one(Place, name="机关党员活动室"), "lecturer": one(Lecturer, id=8), "route": one(Route, id=6)}
     first, second = events_of(repeat(since=NOVEMBER, until=YEAR_END, title="党课", **used))
     put_off(first, date(2026, 12, 9))

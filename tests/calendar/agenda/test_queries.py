@@ -58,7 +58,7 @@ def own_ids(name):
 # -- whose
 
 
-def test_each_scope_shows_an_event_to_the_expected_users(agenda):
+def test_each_calendar_scope_shows_an_event_to_the_expected_users(agenda):
     joint = published("东一", DAY, audience=["东一", "西一"], co_holders=[unit("西一")])
     table = (
         (published("东一", march(13)), OF_EAST_ONE, OF_EAST_ONE, OF_EAST, EVERYBODY),
@@ -86,7 +86,7 @@ def test_guest_member_sees_events_of_the_host_branch_until_the_stay_ends(context
 
 
 @pytest.mark.both_engines
-def test_committee_meeting_is_on_the_personal_agenda_only_of_members_in_office_that_day(agenda):
+def test_personal_calendar_shows_a_committee_meeting_only_to_those_serving_that_day(agenda):
     event = published("东一", DAY, kinds=("committee_meeting",))
     published("东一", DAY, kinds=("committee_meeting",), audience=["樵东村"])
     assert (own_ids("何炳坤"), agenda("hebo", Scope.BRANCH)[0].event) == ([], event)
@@ -96,14 +96,14 @@ def test_committee_meeting_is_on_the_personal_agenda_only_of_members_in_office_t
         assert own_ids("李丽华") == [event.id] * sits, post.since
 
 
-def test_party_group_meeting_is_on_the_personal_agenda_only_of_group_members(context):
+def test_personal_calendar_shows_a_party_group_meeting_only_to_group_members(context):
     event = published("东一", DAY, audience=["第一小组"])
     published("东一", DAY, kinds=("committee_meeting",), audience=["第一小组"])
     assert (own_ids("罗耀祥"), own_ids("何炳坤")) == ([event.id], [])
 
 
 @pytest.mark.both_engines
-def test_open_event_is_on_the_personal_agenda_only_of_its_lecturer_and_those_who_signed_up(repeat):
+def test_personal_calendar_shows_an_open_event_only_to_its_lecturer_and_registrants(repeat):
     series = repeat(
         "西樵镇",
         **TWELFTH | {"until": date(2030, 4, 30)},
@@ -120,7 +120,7 @@ def test_open_event_is_on_the_personal_agenda_only_of_its_lecturer_and_those_who
     assert own_ids("何炳坤") == []
 
 
-def test_scopes_for_lists_the_available_scopes_with_the_default_first(person):
+def test_available_calendar_scopes_are_listed_with_the_default_first(person):
     assert scopes_for(viewer_of(person("liang")), Scope.MINE) == [Scope.MINE, Scope.VILLAGE, Scope.TOWN]
     in_group_of_village = _viewer_in([("/1/2/", UnitKind.VILLAGE), ("/1/2/9/", UnitKind.PARTY_GROUP)], kept_paths=())
     assert Scope.VILLAGE in scopes_for(in_group_of_village, Scope.MINE)
@@ -128,7 +128,7 @@ def test_scopes_for_lists_the_available_scopes_with_the_default_first(person):
     assert scopes_for(viewer_of(person("zhou")), Scope.TOWN) == [Scope.TOWN, Scope.BRANCH, Scope.MINE]
 
 
-def test_viewer_of_unit_includes_ancestors_and_subunits(context):
+def test_calendar_of_a_unit_covers_its_ancestors_and_subunits(context):
     assert viewer_of_unit(unit("樵东村")) == Viewer(None, {1, 3}, set(), {"/1/3/"}, ("/1/3/",))
 
 
@@ -152,7 +152,7 @@ def test_multi_branch_series_is_grouped_into_one_agenda_line(repeat, person, age
     assert [event.unit.short_name for event in events] == ["西一", "东一", "东二"]
 
 
-def test_own_event_of_a_grouped_line_is_the_earliest_event_of_the_reader(agenda):
+def test_grouped_calendar_line_points_to_the_users_own_earliest_event(agenda):
     _, early, other, _ = (
         published("东一", DAY, title=title, starts=starts)
         for title, starts in (("清塘", "15:00"), ("清塘", "9:00"), ("义诊", "8:00"), ("清塘", "10:00"))
@@ -160,7 +160,7 @@ def test_own_event_of_a_grouped_line_is_the_earliest_event_of_the_reader(agenda)
     assert [line.own_event for line in agenda("hebo")] == [other, early]
 
 
-def test_grouped_line_shows_only_the_hours_and_place_common_to_its_events(agenda):
+def test_grouped_calendar_line_shows_only_the_hours_and_place_common_to_its_events(agenda):
     for day, first, second, text in (
         (1, {}, {}, "14:30 14:30–16:00 东一党群服务站"),
         (2, {}, {"ends": "17:00", "place_words": "祠堂"}, "14:30 14:30起 地点各自定"),
@@ -216,7 +216,7 @@ def test_many_branch_events_on_one_day_are_grouped_by_theme(repeat, person):
     assert [event.unit.short_name for event in db.session.scalars(events)] == ["樵西村", "西一", "东一", "东二", "东二"]
 
 
-def test_units_text_names_up_to_three_units_and_summarises_more(agenda):
+def test_calendar_line_names_up_to_three_units_and_otherwise_gives_a_count(agenda):
     events = [published("西一", DAY)]
     for name, text in (
         ("西一", "西一"),
@@ -252,7 +252,7 @@ def test_event_is_listed_on_each_of_its_days_unless_it_ends_in_the_small_hours(a
 
 
 @pytest.mark.both_engines
-def test_agenda_limit_cuts_between_days_and_always_includes_the_first_day(person):
+def test_long_event_list_is_truncated_between_days_and_keeps_its_first_day(person):
     for day, starts in ((17, "9:00"), (12, "15:00"), (12, "9:00")):
         published("东一", march(day), starts=starts, title=f"{day}日{starts}")
     published("东一", march(1), ends_at=at(march(20)), title="展览")

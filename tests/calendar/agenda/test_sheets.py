@@ -38,7 +38,7 @@ def jan(day):
     return date(2027, 1, day)
 
 
-def test_details_text_gives_weekday_time_unit_and_place_without_repetition():
+def test_event_details_show_the_weekday_and_unit_only_if_not_redundant():
     day = date(2020, 1, 6)
     for line, text in (
         (single("会", day), "周一 14:30　东一　祠堂"),
@@ -138,7 +138,7 @@ def test_plan_labels_an_event_as_weekly_even_if_a_holiday_moved_some_dates():
         assert rows_of(*found) == [f"值守 东一 14:30–16:00 祠堂|{cells}"], days
 
 
-def test_events_grouped_by_theme_share_a_plan_row_whatever_their_places():
+def test_events_grouped_by_theme_share_a_year_plan_row_even_if_their_places_differ():
     lines = [replace(series(jan(day), 2, THEME.name, f"{day}号"), series_id=None) for day in (6, 5)]
     assert rows_of(lines[0]) == ["主题党日 2 个单位 14:30–16:30 6号|6|||||||||||"]
     lines.append(single(THEME.name, date(2026, 12, 30), jan(2), layer=Layer.BRANCH))
@@ -147,7 +147,7 @@ def test_events_grouped_by_theme_share_a_plan_row_whatever_their_places():
     assert (row.is_own, row.cells[0].rhythm) == (True, "7 次")
 
 
-def test_plan_merges_cells_across_months_and_orders_rows_by_theme():
+def test_year_plan_shows_an_event_spanning_two_months_in_one_merged_cell():
     new_year = single("迎新", date(2027, 12, 30), date(2028, 1, 3))
     new_year.event.is_whole_day = True
     assert rows_of(
@@ -199,7 +199,7 @@ def test_full_year_plan_merges_infrequent_village_events_into_one_row():
     ]
 
 
-def test_month_text_names_each_day_once_and_lists_undated_events_last():
+def test_monthly_schedule_text_names_each_day_once_and_lists_undated_events_last():
     open_day = replace(series(jan(1), title="植树"), has_open_day=True)
     agenda = [open_day, replace(single("义诊", jan(4), place=""), cancelled_count=1), series(jan(4))]
     assert month_text(2027, 1, agenda, "全镇").split("\n") == [

@@ -45,7 +45,7 @@ def nobody(visitor):
 # -- the schedule
 
 
-def test_card_lists_the_next_ninety_days_with_changes_in_their_own_section(card, nobody):
+def test_personal_card_lists_90_days_of_events_and_shows_changed_ones_separately(card, nobody):
     hush()
     for days in (-1, 0, 90, 91):
         published(day=soon(days), title=f"第{days}天")
@@ -129,7 +129,7 @@ def test_reply_on_the_card_is_confirmed_in_place_and_can_be_changed(card, nobody
     assert "改为参加 已回复请假" in nobody.open(card).words
 
 
-def test_one_tap_reply_on_the_card_is_logged_and_can_be_changed_to_leave(card, nobody):
+def test_acceptance_on_the_personal_card_can_be_changed_to_an_excused_absence(card, nobody):
     event = published(wants_reply=True, title="党课")
     path = f"{card}/events/{event.id}"
     assert nobody.fill_in(card, f"{path}/reply").location == card

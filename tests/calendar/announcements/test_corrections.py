@@ -73,7 +73,7 @@ def test_restoring_an_event_redirects_to_its_notice_text(visitor):
     assert visitor("feng").fill_in(f"{path}/restoration", reason="来电了").location == f"{path}/text"
 
 
-def test_restored_event_adds_no_sql_statement_to_the_card(card, visitor, statements):
+def test_personal_card_needs_no_extra_sql_query_for_a_restored_event(card, visitor, statements):
     event, counts = published(), []
     for _ in range(2):
         db.session.commit()

@@ -149,7 +149,7 @@ def test_notice_of_a_moved_event_shows_only_its_latest_move(visitor):
         feng.open(f"/calendar/events/{draft}/{part}", status=404)
 
 
-def test_notice_of_a_town_series_shows_the_monthly_topic_and_local_place_and_phone(repeat):
+def test_notice_of_a_town_series_shows_the_monthly_topic_and_the_details_of_the_branch(repeat):
     def notice(place_words):
         series = repeat("西樵镇", units=["东一"], until=date(2026, 9, 30), place_words=place_words, contact="党建办")
         return events_of(series)[0]
@@ -172,7 +172,7 @@ def test_notice_of_a_town_series_shows_the_monthly_topic_and_local_place_and_pho
     assert "月主题：" not in event_text(published(day=date(2026, 9, 9), kinds=("talk",)))
 
 
-def test_branch_station_is_named_in_the_reminder_sign_in_sheet_and_record(repeat, visitor, monkeypatch):
+def test_generic_venue_is_replaced_by_the_service_station_of_the_branch(repeat, visitor, monkeypatch):
     series = repeat("西樵镇", units=["东一"], until=date(2026, 9, 30), place_words="各支部党群服务站", wants_reply=True)
     event = events_of(series)[0]
     with monkeypatch.context() as before:
@@ -184,7 +184,7 @@ def test_branch_station_is_named_in_the_reminder_sign_in_sheet_and_record(repeat
     assert planned_place(meeting) == "东一经济社党群服务站"
 
 
-def test_message_includes_the_poster_url_only_if_it_is_publicly_reachable(app, monkeypatch, visitor):
+def test_event_notice_includes_the_poster_url_only_if_the_poster_is_public(app, monkeypatch, visitor):
     keys, feng = [published().id, published(**invited("何炳坤")).id], visitor("feng")
 
     def have_addresses():

@@ -127,7 +127,7 @@ def test_organiser_can_submit_an_artwork_on_behalf_of_its_author(visitor):
     feng.open(f"{EVENT}/artworks/1/file", status=404)
 
 
-def test_only_published_visible_events_collect_artworks(person):
+def test_call_for_artworks_is_listed_only_if_its_event_is_published_and_visible(person):
     event, draft = published(artworks_until=today()), plan_event(drawn_up(artworks_until=today()))
     closed = published("西一", artworks_until=today(), **invited("谭永福"))
     later = published(artworks_until=soon(1))
@@ -142,7 +142,7 @@ def test_only_published_visible_events_collect_artworks(person):
     ]
 
 
-def test_desk_prompts_to_choose_artworks_for_a_month_after_the_deadline(person, todo):
+def test_desk_shows_a_reminder_to_choose_artworks_for_30_days_after_the_deadline(person, todo):
     hebo, (event, _empty) = person("hebo"), (published(title="诗会", artworks_until=soon(-1)) for _ in range(2))
     first, _ = (send_artwork(event, None, **POEM, by=hebo, at=now(), today=soon(-1)) for _ in range(2))
     line = ("作品征集已截止：诗会", near_day_text(event), f"/calendar/events/{event.id}#artworks", event.day)

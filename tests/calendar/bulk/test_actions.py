@@ -101,7 +101,7 @@ def test_undoing_a_bulk_move_restores_all_events_exactly(repeat):
     assert logged(about=act) == ["林素芬一起办理：台风，共 2 项", "周小敏撤回：台风"]
 
 
-def test_bulk_place_change_cancellation_and_restoration_can_be_undone(context):
+def test_bulk_actions_that_relocate_cancel_or_restore_events_can_be_undone(context):
     event = published(day=DAY, place_words="祠堂")
     shift(event, ONE_DAY)
     before, time = columns_of([event]), event_time_text(event)
@@ -257,7 +257,7 @@ def test_bulk_publish_uses_one_timestamp_and_skips_incomplete_drafts(context, mo
     assert (ready.state, told_of(ready)) == (EventState.DRAFT, [])
 
 
-def test_bulk_move_removes_a_hall_or_lecturer_that_is_booked_at_the_new_time(context):
+def test_bulk_move_unassigns_a_hall_or_lecturer_already_booked_at_the_new_time(context):
     hall, lecturer = hall_of(unit("东一")), lecturer_named("何炳坤")
     roofless, silent = (
         published(day=DAY, place=hall, lecturer=one(Lecturer, id=2)),
@@ -342,7 +342,7 @@ def test_undo_skips_events_that_have_begun_since_the_bulk_move(context):
         assert all_of(act, ActEventState.KEPT) == [(event.id, "已经开始或者过了日子。")]
 
 
-def test_allowed_events_filters_by_state_and_date_for_each_bulk_action(context):
+def test_each_bulk_action_applies_only_to_events_with_a_suitable_state_and_date(context):
     for state in EventState:
         for days in (-1, 1):
             event = published(day=today() + days * ONE_DAY, title=f"{state.value}{days:+}", cost="试验")

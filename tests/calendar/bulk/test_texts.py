@@ -53,7 +53,7 @@ def test_each_bulk_action_and_its_undo_have_the_expected_message():
         ]
 
 
-def test_message_lists_the_affected_units_if_few_and_otherwise_the_exceptions():
+def test_bulk_action_message_lists_either_the_affected_units_or_the_exceptions():
     for there, elsewhere, parent_id, lines in (
         (["东二", "西一"], ["东一"], 1, "单位：东二、西一\n"),
         (["东一"], ["东一"], 1, "单位：东一\n东一的部分活动除外，以本单位的通知为准。\n"),
@@ -65,7 +65,7 @@ def test_message_lists_the_affected_units_if_few_and_otherwise_the_exceptions():
         assert sent(there, elsewhere, parent_id=parent_id).endswith(f"，钟点不变\n地点不变。\n{lines}\n党建办　1月3日")
 
 
-def test_bulk_message_is_empty_for_dissimilar_events_or_an_ineffective_or_unfinished_undo():
+def test_no_bulk_message_is_written_for_dissimilar_events_or_an_incomplete_undo():
     assert sent([], ["东一"]) == sent(["东一"], [], ActState.UNDOING) == sent([], [], is_known=False) == ""
     assert sent(["东一"], [], day=None) == sent([], [], ActState.DONE, kind=ActKind.PUBLISH, title="") == "", (
         "events on several days, or with several titles"
@@ -87,7 +87,7 @@ def test_title_of_a_bulk_action_names_its_reason_days_and_units():
         assert title_of(kind, selection, "台风", by_days=by_days, new_place="礼堂") == f"台风，{text}，东一"
 
 
-def test_selection_summarises_what_its_events_have_in_common(context):
+def test_summary_of_selected_events_shows_what_they_have_in_common(context):
     day = date(2027, 1, 5)
     course = published("东一", day + ONE_DAY, title="培训", ends="64:00", place_words="祠堂", wants_reply=True)
     draft = plan_event(drawn_up("东二", day, title="党课", ends="24:30", place_words=""))
@@ -104,6 +104,6 @@ def test_selection_summarises_what_its_events_have_in_common(context):
         assert "|".join(map(str, [*selection.facts.values(), selection.units])) == text
 
 
-def test_message_mentions_hours_and_replies_only_if_the_events_have_them():
+def test_bulk_action_message_mentions_hours_and_replies_only_if_the_events_have_them():
     assert "，钟点各不相同\n\n" in sent([], [], ActState.DONE, kind=ActKind.PUBLISH)
     assert "，钟点不变\n地点不变。\n\n" in sent([], [], ActState.DONE)

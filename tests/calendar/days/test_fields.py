@@ -54,7 +54,7 @@ def facts(person):
     return read
 
 
-def test_day_details_list_clashing_events_of_the_same_audience(repeat, facts):
+def test_date_picker_lists_clashing_events_that_have_the_same_audience(repeat, facts):
     published("西一", DAY, title="别人的")
     published("东一", DAY, title="七天的", ends="160:00", theme="三会一课")
     cancel_event(published("东一", DAY, title="取消的", theme="三会一课"), "停办")
@@ -139,7 +139,7 @@ def test_picker_checks_clashes_for_the_hall_and_hours_in_the_form(visitor):
     assert f'pick?event={itself}&amp;unit={own}"' in feng.open(f"/calendar/days/pick?unit={own}&event={itself}")
 
 
-def test_clash_check_counts_members_invited_elsewhere_without_leaking_titles(facts):
+def test_clash_check_counts_busy_members_without_revealing_private_event_titles(facts):
     guests = invited("何炳坤", "罗耀祥", "李丽华", "区文杰")
     event = published("樵西村", DAY, title="只请几位", **guests)
     cancel_event(published("樵西村", DAY, **guests), "停办")
@@ -155,7 +155,7 @@ def test_clash_check_counts_members_invited_elsewhere_without_leaking_titles(fac
     assert facts(DAY + ONE_DAY, "东一") == {"人员": "!有 3 人没空"}
 
 
-def test_hall_and_lecturer_are_free_at_other_hours(facts):
+def test_booked_hall_or_lecturer_is_shown_as_free_outside_the_booked_hours(facts):
     event = published("西一", DAY, title="读书会", place=one(Place, id=1), lecturer=one(Lecturer, id=1))
     taken = "!14:30–16:00 读书会"
     for minutes in ((780, 870), (960, 1080)):  # until it begins, and from its end on
@@ -179,7 +179,7 @@ class Form(QueryForm):
     moved = BlankDayField("改到")
 
 
-def test_day_field_uses_whichever_of_the_typed_and_picked_days_was_changed(app, monkeypatch):
+def test_day_field_takes_the_typed_or_the_picked_date_whichever_was_changed(app, monkeypatch):
     monkeypatch.setattr(clock, "now", lambda: datetime(2026, 12, 23, tzinfo=UTC))
     first, ninth = "2027-03-01", "2027-03-09"
     for name, typed, picked, was, found in (
@@ -199,7 +199,7 @@ def test_day_field_uses_whichever_of_the_typed_and_picked_days_was_changed(app, 
         assert found in f"{field.data}{field.process_errors}", (name, typed, picked, was)
 
 
-def test_unlikely_years_and_upcoming_holidays_need_confirmation(context, monkeypatch):
+def test_date_in_an_unlikely_year_or_on_a_holiday_is_refused_until_confirmed(context, monkeypatch):
     monkeypatch.setattr(day_fields, "today", lambda: date(2026, 10, 2))
     for day, text in (
         ("2026-10-02", ""),

@@ -147,7 +147,7 @@ pieces = st.sampled_from(
 @example("9999999年1月1日放假")
 @example("٣月٣日放假")
 @example("2027-1-1 休 " + "节" * 60)
-def test_read_notice_parses_any_text_or_raises_a_readable_error(text):
+def test_holiday_notice_parser_accepts_any_text_or_raises_a_readable_error(text):
     try:
         said, found = "", read_notice(text, 2027).days
     except ValueError as error:

@@ -22,7 +22,7 @@ def test_holiday_source_names_the_notice_and_its_number_if_present():
     assert kind.parse(" 尚未公布\n") == []
 
 
-def test_a_year_is_official_once_its_notice_names_all_festivals(context):
+def test_holidays_of_a_year_are_official_once_the_notice_covers_all_festivals(context):
     enter_notice(2028, NOTICE_2028, is_whole=False)
     assert missing_festivals(2028) == ["清明节", "劳动节", "端午节", "国庆节", "中秋节"]
     assert known_days().official == {2024, 2025, 2026, 2027}

@@ -6,7 +6,7 @@ from tests.helpers import cases
 from xiqiao.calendar.days.labels import signs_of, year_sheet
 
 
-def test_year_sheet_pads_months_to_whole_weeks_and_notes_each_holiday_once(context):
+def test_year_calendar_pads_months_to_whole_weeks_and_lists_each_holiday_once(context):
     months = list(year_sheet(2026))
     assert [sign and sign.day.day for sign in months[11][0][-1]] == [28, 29, 30, 31, None, None, None]
     assert " ".join(sign.line for sign in months[9][0][2]) == "初三 初四 初五 初六 初七 初八 重阳节", "before 老年节"
@@ -30,7 +30,7 @@ SIGNS = """
 """
 
 
-def test_day_cell_has_a_mark_and_its_most_important_label(context):
+def test_calendar_day_shows_its_holiday_marker_and_most_important_label(context):
     signs = signs_of(date(2025, 12, 31), date(2027, 3, 1))
     for day, *expected in cases(SIGNS):
         sign = signs[date.fromisoformat(day)]

@@ -22,14 +22,14 @@ rules = st.one_of(
 
 
 @given(rules, spans)
-def test_dates_come_in_order_once_each_and_within_their_bounds(rule, span):
+def test_recurrence_dates_are_sorted_unique_and_within_the_requested_range(rule, span):
     dates = list(rule.dates(*span))
     assert all(earlier < later for earlier, later in pairwise(dates))
     assert all(span[0] <= day <= span[1] for day in dates)
 
 
 @given(rules, spans, st.integers(0, 1500))
-def test_splitting_a_date_range_gives_the_same_dates(rule, span, number):
+def test_recurrence_gives_the_same_dates_if_its_range_is_split_in_two(rule, span, number):
     since, until = span
     cut = min(since + timedelta(days=number), until)
     parts = [*rule.dates(since, cut), *rule.dates(cut + timedelta(days=1), until)]
@@ -56,7 +56,7 @@ def test_monthly_weekday_rule_gives_the_right_weekday_and_week(week, weekday, ye
 
 
 @given(days)
-def test_the_last_day_of_a_month_is_followed_by_another_month(day):
+def test_computed_last_day_of_a_month_is_followed_by_the_first_of_the_next(day):
     last = last_day_of(day.year, day.month)
     assert (last.year, last.month) == (day.year, day.month)
     assert (last + timedelta(days=1)).day == 1

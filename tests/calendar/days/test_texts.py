@@ -45,7 +45,7 @@ def test_date_badge_shows_the_weekday_for_this_month_and_otherwise_the_month():
     assert "年" not in date_format.short_day(soon(20))
 
 
-def test_time_texts_name_the_end_day_unless_the_event_ends_in_the_small_hours():
+def test_event_time_includes_the_end_day_unless_the_event_ends_in_the_small_hours():
     for starts, ends, time, start, last in cases(TIMES):
         event = event_at(starts, ends)
         assert date_format.time_text_on(event, SATURDAY) == time
@@ -55,7 +55,7 @@ def test_time_texts_name_the_end_day_unless_the_event_ends_in_the_small_hours():
         assert date_format.last_evening(event).day == int(last)
 
 
-def test_start_text_of_a_multi_day_event_names_its_first_day_on_later_days():
+def test_multi_day_event_shows_its_start_date_when_listed_on_a_later_day():
     for starts, ends, first_day, until in cases("""
         9:00 | 47:00 | 09:00至12月6日 周日 23:00 | 12月6日 周日 23:00
         0:00 | 48:00 | 至12月6日 周日，全天 | 12月6日 周日

@@ -25,14 +25,14 @@ from xiqiao.calendar.days.working_days import (
 DAYS = days_by_notices(2024, 2025, 2026)
 
 
-def test_without_a_notice_only_weekends_and_statutory_holidays_are_off():
+def test_year_without_a_holiday_notice_has_only_weekends_and_statutory_days_off():
     year = [*days_between(date(2027, 1, 1), date(2027, 12, 31))]
     holidays = " ".join(f"{day:%m-%d}" for day in year if is_holiday(day, DAYS))
     assert holidays == "01-01 02-05 02-06 02-07 02-08 04-05 05-01 05-02 06-09 09-15 10-01 10-02 10-03"
     assert sum(is_working_day(day, DAYS) for day in year) == 261 - 7, "seven of them are weekdays"
 
 
-def test_with_a_notice_only_its_days_off_are_holidays():
+def test_holiday_notice_alone_determines_the_holidays_of_its_year():
     """The eve of 春节 2024 was worked, and so was Sunday 18 February."""
     assert [day for day in (9, 10, 17, 18, 24) if is_holiday(date(2024, 2, day), DAYS)] == [10, 17]
 
@@ -80,7 +80,7 @@ def test_add_working_days_gives_the_deadline_and_its_provisional_flag():
     assert previous_working_day(date(2026, 12, 25), DAYS).is_provisional
 
 
-def test_state_of_year_reports_a_missing_partial_or_complete_notice():
+def test_holiday_notice_of_a_year_is_reported_as_missing_partial_or_complete():
     arranged = dict.fromkeys([date(2027, 12, 24), date(2028, 12, 25)], Arranged(is_work=False, name="放假"))
     days = Days(arranged, frozenset({2024, 2026}))
     states = [state_of_year(year, days).partition("安排")[2] for year in range(2025, 2029)]

@@ -49,7 +49,7 @@ SUNDAY = date(2026, 12, 6)
 # -- planning
 
 
-def test_a_plan_that_contradicts_itself_is_refused(context):
+def test_event_with_contradictory_details_cannot_be_planned(context):
     gone, theme = dissolve("东二", DAY - ONE_DAY), drawn_up().theme
     theme.since_year = theme.until_year = 2026
     event = plan_event(drawn_up(day=DAY, ends_at=at(DAY + 184 * ONE_DAY), reply_until=at(DAY)))
@@ -78,7 +78,7 @@ def test_event_of_several_kinds_gets_the_widest_audience():
         assert whose_of([Kind(whose=each) for each in widening[:count]]) is whose
 
 
-def test_audience_text_and_layer_are_derived_from_the_units_of_the_event(context):
+def test_audience_description_and_level_of_an_event_are_derived_from_its_units(context):
     for plan, text in (
         (
             drawn_up("樵东村", audience=["东一", "东二"], kinds=["committee_meeting", "party_lecture"]),
@@ -215,7 +215,7 @@ def test_every_edit_is_logged_but_only_important_edits_are_announced(context):
     ]
 
 
-def test_changing_a_published_event_is_refused_without_a_reason_or_invitees(context):
+def test_published_event_cannot_be_changed_if_the_reason_or_the_invitees_are_missing(context):
     with pytest.raises(RuleBroken, match="请写明原因"):
         edit(published(day=DAY), ends_at=at(DAY, "17:00"))
     with pytest.raises(RuleBroken, match="请写明原因"):
@@ -347,7 +347,7 @@ def test_only_a_published_event_changes_its_shown_state_as_time_passes():
         assert coming + [event.state_at(at(DAY, clock)).label for clock in ("15:59", "16:00")] == shown.split()
 
 
-def test_provisional_reason_differs_for_series_and_single_events():
+def test_series_and_single_events_give_different_reasons_for_being_provisional():
     assert [Event(series_id=key).provisional_reason[:4] for key in (1, None)] == ["时间暂定", "具体日子"]
 
 

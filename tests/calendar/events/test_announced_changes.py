@@ -56,7 +56,7 @@ def test_move_of_a_finished_event_is_announced_until_the_end_of_the_original_day
         assert heard(*changes, at=at(DAY, clock)) == texts
 
 
-def test_change_window_excludes_its_start_and_includes_its_end(person):
+def test_query_for_event_changes_excludes_its_start_time_and_includes_its_end_time(person):
     event = published()
     for clock in ("8:00", "9:00", "10:00", "10:01"):
         tell_change(event, Change.EDITED, clock, by=None, at=at(date(2020, 1, 1), clock))

@@ -63,6 +63,6 @@ def test_drop_events_does_not_delete_events_that_have_a_visit(context):
     assert states == [None, EventState.CANCELLED, EventState.DRAFT]
 
 
-def test_plan_and_planner_tables_cascade_when_their_event_is_deleted(app):
+def test_deleting_an_event_cascades_to_its_planning_tables(app):
     cascading = {key.parent.table.name for key in keys_to(Event.__table__) if key.ondelete == "CASCADE"}
     assert {*PLAN_TABLES, *PLANNER_TABLES} <= cascading

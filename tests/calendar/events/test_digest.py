@@ -159,7 +159,7 @@ def test_pending_message_for_a_removed_channel_is_dropped(app, group, clock, mon
 
 
 @pytest.mark.parametrize(("planned", "moved_to", "is_told"), [(0, 2, True), (2, 0, True), (2, 3, False)])
-def test_move_from_or_to_today_is_sent_at_once(group, clock, planned, moved_to, is_told):
+def test_channels_are_notified_at_once_if_an_event_is_moved_from_or_to_today(group, clock, planned, moved_to, is_told):
     event = town(soon(planned), starts="17:00", ends="18:00")
     put_off(event, soon(moved_to), at=clock())
     send_all()
@@ -171,7 +171,7 @@ def test_move_from_or_to_today_is_sent_at_once(group, clock, planned, moved_to, 
     assert "取消：" in bodies(group)[-1], "although the change has the id of a deleted one"
 
 
-def test_branch_village_and_invitation_only_events_are_not_sent_to_channels(group, clock):
+def test_channels_are_not_notified_of_local_or_invitation_only_events(group, clock):
     for unit, more in (("东一", {}), ("樵东村", {}), ("西樵镇", invited("何炳坤") | {"audience": ["西樵镇"]})):
         published(unit, soon(1), **more)
         call_off(published(unit, soon(9), **more), clock())

@@ -155,7 +155,7 @@ def test_saving_an_unchanged_series_announces_nothing(repeat, change):
     assert (event.version, told_of(event), event.window_since, event.window_until) == (1, [], None, None)
 
 
-def test_series_change_updates_an_unedited_audience_of_several_units(repeat, change):
+def test_series_change_updates_an_event_audience_that_was_not_edited_by_hand(repeat, change):
     following = change(repeat(audience=["东一", "机关一支部"]), audience=["东二"])
     assert audience_text(events_of(following)[0]) == "东二党员"
 
@@ -186,7 +186,7 @@ def test_series_change_keeps_manual_edits_and_cancellations(repeat, change):
     assert own_place.reply_until == at(date(2026, 12, 13))
 
 
-def test_surplus_events_are_cancelled_if_published_and_deleted_if_drafts(repeat, change):
+def test_series_change_cancels_surplus_published_events_and_deletes_surplus_drafts(repeat, change):
     for is_published, left in ((True, "11-12已取消 11-19已取消 11-26已取消"), (False, "")):
         series = repeat(rhythm=THURSDAYS, since=NOVEMBER, until=date(2026, 11, 30), is_published=is_published)
         change(series)
@@ -235,7 +235,7 @@ def test_ending_a_series_cancels_later_published_events_and_keeps_earlier_ones(r
     assert series.planned_until == date(2027, 9, 1)
 
 
-def test_ending_a_series_keeps_an_event_that_was_moved_to_a_day_before_the_end(repeat, change):
+def test_ending_a_series_keeps_an_event_that_was_moved_ahead_of_the_end_date(repeat, change):
     last_day = date(2026, 11, 5)
     for action in (end, partial(change, unit="西一")):
         series = repeat(since=NOVEMBER, until=last_day, units=["东一", "东二", "机关一支部"])
@@ -261,7 +261,7 @@ def test_ending_a_series_in_batches_skips_events_that_have_begun_meanwhile(repea
     assert (units_waiting(series), series.until) == (1, date(2026, 9, 19)), "it was ended again since"
 
 
-def test_batched_undo_counts_the_remaining_units(repeat, monkeypatch):
+def test_series_reports_how_many_units_are_pending_during_a_batched_undo(repeat, monkeypatch):
     series = repeat(**BOTH)
     act = end(series, date(2026, 12, 1))
     monkeypatch.setattr(acts, "PORTION", 1)
@@ -277,7 +277,7 @@ def test_legacy_job_to_end_a_series_still_runs(repeat, in_batches):
     assert dates_of(series) == "09-07草稿 10-08草稿 09-07草稿 10-08草稿"
 
 
-def test_ending_a_newly_published_series_deletes_its_events_without_replies(repeat):
+def test_ending_a_newly_published_series_deletes_the_events_that_have_no_replies(repeat):
     series, moment = repeat(wants_reply=True), at(AUGUST, "14:50")
     events = events_of(series)
     answer(events[-1], "罗耀祥", at=moment)
@@ -289,7 +289,7 @@ def test_ending_a_newly_published_series_deletes_its_events_without_replies(repe
     assert (list(map(texts_of, events_of(series))), dates_of(series)) == before, "ended by mistake, it runs on"
 
 
-def test_worker_plans_the_remaining_units_in_the_background(repeat, change, in_batches):
+def test_background_worker_creates_series_events_for_the_remaining_units(repeat, change, in_batches):
     series = repeat("樵东村", units=["东一", "东二", "西一"])
     assert (units_waiting(series), units_waiting(repeat()), dates_of(series, "东二")) == (2, 0, "")
     assert "还没有全部办完" in refusal_of(change, series)
@@ -304,7 +304,7 @@ def test_worker_plans_the_remaining_units_in_the_background(repeat, change, in_b
     assert re.fullmatch("周小敏.*原因：场地调整", told_of(events_of(following)[-1])[-1])
 
 
-def test_unchangeable_event_aborts_an_immediate_series_change_but_not_a_background_one(repeat, change, in_batches):
+def test_unchangeable_event_aborts_a_series_change_unless_it_runs_in_the_background(repeat, change, in_batches):
     series = repeat(audience_kind=Audience.OPEN)
     enter(events_of(series)[2], "罗耀祥", at=LATE)
     db.session.commit()
@@ -321,7 +321,7 @@ def test_unchangeable_event_aborts_an_immediate_series_change_but_not_a_backgrou
     assert refusing_events(following, AUGUST) == []
 
 
-def test_series_can_be_changed_to_begin_earlier_without_changing_an_event_held_today(repeat, change):
+def test_starting_a_series_earlier_does_not_change_an_event_held_today(repeat, change):
     series = repeat(since=NOVEMBER)
     put_off(events_of(series)[0], AUGUST, "19:00", "20:00")
     events = events_of(change(series, SEPTEMBER, place_words="礼堂"))

@@ -23,7 +23,7 @@ def block(content):
 
 
 @given(st.text(st.characters(), max_size=120))
-def test_any_text_is_rendered_as_folded_utf_8_lines_ending_in_crlf(text):
+def test_ical_feed_has_folded_utf8_lines_ending_in_crlf_for_any_text(text):
     content = feed(event(title=text, place=text, description=text, contact=text, categories=(text,)))
     assert content.endswith(b"END:VCALENDAR\r\n")
     for line in content.removesuffix(b"\r\n").split(b"\r\n"):
@@ -124,7 +124,7 @@ def test_feed_version_changes_with_its_name_or_events():
     assert len({version_of(name, [entry]) for name, entry in feeds}) == 4
 
 
-def test_our_own_feeds_pass_check_feed():
+def test_generated_ical_feeds_pass_the_format_check():
     for content in (
         feed(),
         render_feed(NAME, []),
@@ -154,7 +154,7 @@ def test_check_feed_reports_each_format_error(change, sentence):
     assert sentence in "".join(said for _, said in check_feed(change(feed())))
 
 
-def test_missing_uids_are_not_reported_as_duplicates():
+def test_ical_check_does_not_report_missing_uids_as_duplicates():
     assert "相同" not in str(list(check_feed(feed().replace(b"UID:", b"X-UID:"))))
 
 

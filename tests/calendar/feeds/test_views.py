@@ -27,7 +27,7 @@ def alarms_of(event, answer):
     return [entry.dtstart.value + alarm.trigger.value for alarm in entry.contents.get("valarm", ())]
 
 
-def test_card_offers_an_ics_file_with_an_alarm_and_instructions_for_wechat(visitor, app):
+def test_member_card_offers_an_ics_download_that_contains_an_alarm(visitor, app):
     event, code = published(day=date(2031, 1, 1)), card_code()
     path = f"/c/{code}/events/{event.id}"
     (link,) = links_on(visitor().open(path), f"{path}/event.ics")
@@ -38,7 +38,7 @@ def test_card_offers_an_ics_file_with_an_alarm_and_instructions_for_wechat(visit
     visitor().open(link.replace(code, f"{code}0"), status=404)
 
 
-def test_ics_file_of_a_draft_is_404_on_the_card_of_its_invited_lecturer(visitor):
+def test_invited_lecturer_cannot_download_the_ics_file_of_a_draft_event(visitor):
     code = issue_card(member("何炳坤"), by=account("feng"), at=now()).code
     draft = plan_event(drawn_up(lecturer=lecturer_named("何炳坤")))
     draft.asked_at = now()
@@ -46,7 +46,7 @@ def test_ics_file_of_a_draft_is_404_on_the_card_of_its_invited_lecturer(visitor)
     visitor().open(f"/c/{code}/events/{draft.id}/event.ics", status=404)
 
 
-def test_ics_file_omits_the_card_code_and_details_hidden_on_the_card(visitor):
+def test_ics_file_from_a_member_card_omits_the_access_code_and_private_details(visitor):
     code = card_code()
     for audience, shown in (({}, ["谈话", "群众反映", "主题党日"]), (invited("罗耀祥"), [])):
         event = published(title="谈话", content="群众反映", cost="党费", **audience)
@@ -79,7 +79,7 @@ def feed_path(visitor, code):
 
 
 @pytest.mark.both_engines
-def test_card_feed_reflects_changes_and_reveals_no_more_than_the_card(visitor):
+def test_feed_of_a_member_card_shows_event_changes_but_no_private_details(visitor):
     hush()
     code = card_code()
     path = feed_path(visitor, code)
@@ -96,7 +96,7 @@ def test_card_feed_reflects_changes_and_reveals_no_more_than_the_card(visitor):
     assert [word for word in ("群众反映", "罗耀祥", "http", code) if word in text.replace("\r\n ", "")] == []
 
 
-def test_card_feed_code_opens_only_the_feed_and_is_revoked_with_the_card(visitor):
+def test_feed_url_of_a_member_card_is_revoked_with_the_card(visitor):
     code = card_code()
     path = feed_path(visitor, code)
     feed_code = path.removeprefix("/feeds/cards/").removesuffix(".ics")

@@ -125,7 +125,7 @@ def test_guide_is_written_published_and_applied_to_an_event(visitor):
     assert re.findall("周小敏(..)了2029年5月指引", str(logged(about=guide))) == ["编写", "发布", "编写", "撤回"]
 
 
-def test_stale_guide_form_shows_both_versions(visitor):
+def test_edit_conflict_in_a_monthly_guide_shows_the_texts_of_both_users(visitor):
     zhou, lin, path = visitor("zhou"), visitor("lin"), "/calendar/guides/2029/6/edit"
     early, late = zhou.open(path), lin.open(path)
     zhou.submit(early, path, status=303, topic="周小敏写的", version="7")

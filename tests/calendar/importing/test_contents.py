@@ -40,7 +40,7 @@ def new_events(batch):
     return [loaded(key) for key in db.session.scalars(select(Event.id).where(Event.batch_id == batch.id)).all()]
 
 
-def test_row_with_only_a_month_fills_the_content_of_the_series_event_in_that_month(repeat):
+def test_imported_row_with_only_a_month_adds_its_text_to_the_event_of_a_series(repeat):
     months = {"since": date(YEAR, 1, 1), "until": date(YEAR, 2, 28), "on": date(YEAR - 1, 12, 1)}
     keys = [repeat(**months).id, repeat(**months, title="支委会", kinds=("committee_meeting",)).id]
 
@@ -55,7 +55,7 @@ def test_row_with_only_a_month_fills_the_content_of_the_series_event_in_that_mon
     assert (contents(), new_events(batch)) == ([""] * 4, [])
 
 
-def test_row_updates_an_existing_event_on_the_same_day_or_creates_a_new_one(repeat):
+def test_imported_row_updates_the_event_on_its_day_or_creates_a_new_one(repeat):
     (event,) = events_of(repeat(since=date(YEAR, 1, 1), until=date(YEAR, 1, 31), on=date(YEAR - 1, 12, 1)))
     batch = plan_of_clerk(f"标题,日期,内容\n主题党日,{event.day},学党章\n主题党日,{YEAR}-1-20,植树")
     assert actions(batch) == [Action.UPDATE, Action.NEW]
@@ -70,7 +70,7 @@ def test_preview_notes_that_time_and_place_of_a_matched_row_are_ignored(repeat, 
         assert "表里的时间“08:15”、地点“祠堂”不导入" in visitor("feng").open(f"/imports/batches/{key}"), content
 
 
-def test_undated_event_asks_for_no_reply():
+def test_members_are_not_asked_to_reply_to_an_undated_event():
     (event,) = new_events(confirmed(plan_of_clerk(f"标题,日期\n党课,{YEAR}年6月")))
     publish_event(event, by=None, at=now())
     assert (event.unit, event.wants_reply, own_reply(event, member("李丽华"), now())) == (unit("东一"), True, None)

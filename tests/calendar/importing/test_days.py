@@ -103,7 +103,7 @@ def days_of(cell):
     ]
 
 
-def test_vague_date_is_read_as_its_possible_period():
+def test_vague_date_is_parsed_as_a_range_of_possible_days():
     for cell, *days in cases(PLANNED):
         assert all(map(is_yearless, split_days(cell))), "so that the title says it"
         assert days_of(cell) == days, cell
@@ -135,6 +135,6 @@ def test_each_known_festival_name_resolves_to_its_date():
     assert found == set(FEAST_DAYS.split())
 
 
-def test_part_of_year_accepts_a_deadline_suffix_but_no_other_words():
+def test_part_of_year_parser_accepts_before_may_but_not_from_may():
     assert part_of_year("2027年5月前") == part_of_year("2027年 5月之前") == (date(2027, 5, 1), date(2027, 5, 31))
     assert part_of_year("2027年5月起") is None

@@ -45,7 +45,7 @@ def answered(batch, *answers):
     return read_now(batch)
 
 
-def test_town_themes_are_imported_as_guides_and_replace_existing_ones_only_on_request(repeat):
+def test_imported_themes_replace_an_existing_monthly_guide_only_on_request(repeat):
     db.session.execute(delete(MonthlyGuide))
     series = repeat(since=date(2027, 1, 1), until=date(2027, 3, 31))
     save_guide(2027, 1, {"topic": "旧主题", "readings": "党章"}, drawn_from=None, by=account("zhou"))
@@ -63,7 +63,7 @@ def test_town_themes_are_imported_as_guides_and_replace_existing_ones_only_on_re
     assert (january.topic, january.acts, january.published_at, guide_of(2027, 2)) == ("旧主题", "", None, None)
 
 
-def test_town_plan_row_becomes_an_event_if_it_is_dated_or_its_month_has_no_party_day():
+def test_town_plan_is_imported_partly_as_events_and_partly_as_monthly_guides():
     batch = plan("2022年主题党日计划\n月份,活动主题\n3月,学雷锋")
     assert "时间" in staged_rows(batch)[0].changed
     batch = confirmed(
@@ -115,7 +115,7 @@ def test_recognised_parts_of_a_recurrence_text_prefill_the_series_form():
         assert " ".join(map(str, rhythm_values(wording).values())) == values
 
 
-def test_time_of_day_words_survive_import_and_reimport_of_the_export(person):
+def test_vague_times_such_as_afternoon_survive_export_and_reimport(person):
     confirmed(
         plan(f"""{YEAR}年计划
 标题,日期,开始时间

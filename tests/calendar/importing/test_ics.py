@@ -40,7 +40,7 @@ def test_ics_texts_are_truncated_and_multiple_contacts_joined():
     assert (row.number, len(row.values["place"]), values) == (2, 200, ["冯月好、何炳坤", "带笔", "cancelled", None])
 
 
-def test_our_own_feed_is_read_back_correctly():
+def test_ics_parser_reads_our_own_calendar_feed_correctly():
     rows, findings = read_calendar(feed())
     assert [row.values["title"] for row in rows] == [each.title for each in EVENTS], "without the mark of cancelling"
     assert [row.values.get("state") for row in rows] == [None, "cancelled", None, None]
@@ -106,7 +106,7 @@ def test_custom_time_zone_is_accepted_only_if_it_has_a_single_offset():
     assert read("+0100", "+0200") == read() == "读不出时区"
 
 
-def test_calendar_with_method_cancel_cancels_all_its_events():
+def test_all_events_of_an_ics_file_are_read_as_cancelled_if_its_method_is_cancel():
     content = calendar(LESSON, LESSON).replace(b"PRODID:x", b"METHOD:CANCEL")
     assert [row.values["state"] for row in read_calendar(content)[0]] == ["cancelled"] * 2
 
@@ -127,7 +127,7 @@ def test_invalid_calendar_file_is_refused_with_advice(content, sentence):
         read_calendar(content)
 
 
-def test_a_calendar_may_have_2_mb_and_5000_events():
+def test_ics_file_of_2_mb_with_5000_events_is_accepted():
     assert len(read_calendar(calendar(*[[]] * 5000).ljust(2 * 1024 * 1024))[0]) == 5000
 
 

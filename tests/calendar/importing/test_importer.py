@@ -108,7 +108,7 @@ def test_missing_unit_is_taken_from_the_plan_title_or_sheet_name():
         assert row.changed["承办"][1] == short
 
 
-def test_poster_uid_of_an_imported_event_depends_on_the_secret_key(app, monkeypatch):
+def test_uid_of_an_imported_event_depends_on_the_secret_key(app, monkeypatch):
     uids = set()
     for secret in ("one", "another"):
         monkeypatch.setitem(app.config, "SECRET_KEY", secret)
@@ -174,7 +174,7 @@ def test_revised_plan_updates_only_the_given_fields_and_can_be_rolled_back():
     rolled_back(first)
 
 
-def test_changing_an_imported_event_blocks_its_reimport_and_the_rollback():
+def test_event_changed_after_its_import_blocks_both_reimport_and_rollback():
     importer, lin = importers()["events"], account("lin")
     batch = confirmed(plan(f"{TALK}\n义诊,2027-3-9,9:00"))
     talk, doctors = event_called("专题学习会"), event_called("义诊")
@@ -241,7 +241,7 @@ REVISED = """
 """
 
 
-def test_revised_plan_moves_the_nearest_event_and_reports_missing_ones():
+def test_importing_a_revised_plan_moves_the_event_with_the_nearest_date():
     confirmed(plan(YEAR))
     batch = confirmed(previewed(REVISED, plan))
     assert event_called("夜校").day == date(2027, 5, 2)
@@ -251,7 +251,7 @@ def test_revised_plan_moves_the_nearest_event_and_reports_missing_ones():
     assert Action.ABSENT not in actions(plan(YEAR.replace("太远", "别的"))), "nobody misses what is cancelled"
 
 
-def test_row_of_another_plan_matches_an_event_by_title_only_if_their_dates_are_close():
+def test_imported_row_matches_an_event_of_the_same_title_only_if_the_dates_are_close():
     confirmed(plan(YEAR))
     published("西樵镇", date(2027, 6, 1), title="手排的")
     published("西樵镇", date(2027, 6, 2), title="同时的")
@@ -280,7 +280,7 @@ def test_simultaneous_events_are_matched_to_rows_by_kind():
     ]
 
 
-def test_row_matches_the_event_nearest_in_time_even_if_its_kind_differs():
+def test_imported_row_matches_the_event_nearest_in_time_even_if_its_kind_differs():
     confirmed(plan("标题,日期,类别\n学习,2027-3-6,支委会\n学习,2027-3-5,党课"))
     row = staged_rows(plan("标题,日期,类别\n学习,2027-3-5 9:00,支委会"))[0]
     assert (loaded(row.target_id).day, row.changed["类别"]) == (date(2027, 3, 5), ["党课", "支委会"])
@@ -347,7 +347,7 @@ def test_plan_export_contains_imported_events_and_one_off_town_events(repeat, pe
     assert [line["title"] for line in lines_of_plan(2029, person("hebo"))] == ["西樵镇的"], "no drafts for a member"
 
 
-def test_publish_prompt_counts_only_the_drafts_of_its_import_batch(app):
+def test_prompt_to_publish_counts_only_the_drafts_of_its_own_import(app):
     other, batch = confirmed(plan(TALK)), confirmed(plan(DOWNLOAD))
     publish_event(event_called("义诊"))
     with app.test_request_context():
@@ -395,7 +395,7 @@ def test_reimporting_a_plan_without_places_keeps_manually_added_places():
     ]
 
 
-def test_plan_is_read_with_separate_month_and_day_columns_or_with_deadlines():
+def test_plan_import_reads_dates_split_over_two_columns_or_given_as_deadlines():
     rows = staged_rows(sample_plan("first-friday.xlsx"))
     first = [1, 5, 5, 2, 7, 4, 2, 6, 3, 1, 5, 3]
     assert [row.changed["时间"][1] for row in rows] == [

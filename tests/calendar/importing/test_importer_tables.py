@@ -95,7 +95,7 @@ def test_ambiguous_cell_is_refused_with_advice(reader, cell, sentence):
         reader(cell)
 
 
-def test_year_in_finds_the_year_only_if_the_title_names_exactly_one():
+def test_year_is_read_from_a_plan_title_only_if_it_is_unambiguous():
     for title, year in {
         "西樵镇2027年党建工作活动计划表": 2027,
         "二〇二五年度台账": 2025,
@@ -194,7 +194,7 @@ MEETINGS = """
 """
 
 
-def test_cell_is_split_only_if_it_lists_meeting_names():
+def test_imported_cell_is_split_only_if_it_contains_a_list_of_meetings():
     for cell, *titles in cases(MEETINGS):
         assert split_meetings(cell) == (titles or [cell])
 
@@ -203,7 +203,7 @@ def test_plan_year_defaults_to_next_year_from_october_on():
     assert [EventsImporter().likely_year(date(2026, month, 30)) for month in (9, 10)] == [2026, 2027]
 
 
-def test_negated_cancellation_is_not_read_as_cancelled():
+def test_status_cell_saying_not_cancelled_is_not_imported_as_cancelled():
     cancelled = ["已取消", "取消", "因场地不可用取消"]
     others = ["未取消", "不取消", "没有取消", "暂不予取消", "已完成", None]
     assert [cell for cell in cancelled + others if read_state(cell)] == cancelled

@@ -64,7 +64,7 @@ def normalised(title="培训", **cells):
     return texts
 
 
-def test_date_start_and_end_columns_are_combined():
+def test_import_combines_the_date_column_with_the_start_and_end_times():
     for day, start, end, expected in cases(TIMES):
         texts = normalised(day=day, start=start, end=end)
         moments = [f"{local(moment):%m-%d %H:%M}" for moment in times_of(texts)[:2]]
@@ -75,7 +75,7 @@ def test_date_start_and_end_columns_are_combined():
     assert times_of(normalised(day=THREE_DAYS, last_day="2027-05-09", start="09:00", end="11:00")).ends_at.day == 9
 
 
-def test_columns_that_contradict_each_other_are_refused():
+def test_imported_row_is_refused_if_its_dates_and_times_contradict_each_other():
     for day, start, end, sentence in cases(CONTRADICTIONS):
         with pytest.raises(ValueError, match=sentence):
             times_of(normalised(day=day, start=start, end=end))

@@ -144,7 +144,7 @@ def test_accepted_lecture_appears_in_the_calendars_of_planner_and_lecturer(visit
     assert "讲师已经答应了" in jie.fill_in(lecture_path(event, "edit"), status=422)
 
 
-def test_editing_a_lecture_keeps_its_online_place_and_invalidates_open_forms(visitor):
+def test_editing_a_lecture_invalidates_forms_that_were_opened_earlier(visitor):
     jie, hebo = visitor("jie"), visitor("hebo")
     event = asked(online="腾讯会议", place_words="祠堂")
     edit = lecture_path(event, "edit")
@@ -207,7 +207,7 @@ def test_request_for_a_booked_lecturer_is_refused_without_naming_the_other_unit(
     ask(wen)
 
 
-def test_office_must_name_the_guest_when_requesting_a_lecture(visitor):
+def test_lecture_request_by_the_office_must_say_which_organisation_asked_for_it(visitor):
     zhou = visitor("zhou")
     assert zhou.open(NEW).form(NEW)["fields"]["place_words"] == "", "the office has no hall"
     assert "请写明是哪个单位请的。" in ask(zhou, CHENG, place_words="礼堂", status=422)
@@ -216,7 +216,7 @@ def test_office_must_name_the_guest_when_requesting_a_lecture(visitor):
     assert not {"unit_id", "guest"} & set(zhou.open(edit).form(edit)["fields"]), "who listens is settled"
 
 
-def test_lecture_for_an_outside_unit_has_papers_but_is_not_on_member_calendars(visitor):
+def test_lecture_for_an_outside_unit_is_not_shown_in_the_calendars_of_members(visitor):
     zhou = visitor("zhou")
     event = ask(zhou, CHENG, place_words="礼堂", guest="西樵中学")
     zhou.fill_in(event, lecture_path(event, "acceptance"))
@@ -228,7 +228,7 @@ def test_lecture_for_an_outside_unit_has_papers_but_is_not_on_member_calendars(v
     assert "读懂党章" not in visitor("mai").open(f"/calendar?day={DAY}"), "an edit makes it nobody else's"
 
 
-def test_lecture_for_a_chosen_unit_names_the_guest_as_requester(visitor):
+def test_lecturer_is_told_which_outside_organisation_requested_the_lecture(visitor):
     zhou = visitor("zhou")
     event = ask(zhou, unit_id=unit("樵西村").id, guest="西樵中学", place_words="礼堂")
     assert audience_text(behind(event)) == "樵西村党员"
@@ -294,7 +294,7 @@ def test_several_pending_lectures_share_one_todo_item_that_links_to_the_earliest
     assert todo("jie", "讲师") == [("3 次活动的讲师不能来", *earliest)]
 
 
-def test_lecturer_is_excused_only_by_their_own_leave_for_this_event_and_time():
+def test_lecturer_is_excused_only_if_they_asked_for_leave_from_this_event_and_time():
     event, other = (published("东一", DAY, lecturer=speaker(), wants_reply=True) for _ in range(2))
     excuse(event, "罗耀祥")
     lecturer_named("程晓岚").member_id = member("罗耀祥").id

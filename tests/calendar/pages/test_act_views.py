@@ -95,7 +95,7 @@ def test_bulk_move_invalidates_replies_and_its_undo_restores_them(visitor, party
     assert (is_counted(), reminders()) == (True, ["已恢复"])
 
 
-def test_holiday_notice_shifts_events_again_after_their_bulk_move_is_undone(visitor, party_day):
+def test_events_are_still_moved_off_a_new_holiday_after_a_bulk_move_is_undone(visitor, party_day):
     zhou, event = visitor("zhou"), loaded(party_day[0])
     day = event.day
     undo(zhou, move_all(zhou, event))
@@ -132,7 +132,7 @@ def test_planners_see_only_the_bulk_actions_of_their_own_units(visitor):
     people["jie"].open("/calendar/acts/1", status=403)
 
 
-def test_bulk_action_page_lists_skipped_incomplete_and_unrestored_events(visitor):
+def test_bulk_action_page_lists_the_events_that_need_further_attention(visitor):
     hall, lin = hall_of(unit("东一")), visitor("lin")
     events = roofless, edited, _, open_day = [
         published(short_name, SOON) for short_name in ("东一", "东二", "东二", "西一")

@@ -45,7 +45,7 @@ def listed(page):
     return "|".join(map(" ".join, re.findall(r"<span><b>(.+)</b><small>.+?　(.+)</small>", page.html)))
 
 
-def test_manage_list_filters_own_events_by_day_theme_place_and_words(visitor, monkeypatch):
+def test_event_management_list_shows_only_events_that_match_the_filters(visitor, monkeypatch):
     day = date(2029, 12, 23)
     monkeypatch.setattr(act_choice, "today", lambda: day)
     published("东二", date(2030, 8, 1), title="晚会", ends="64:00", place=one(Place, id=1))
@@ -71,7 +71,7 @@ def test_manage_list_filters_own_events_by_day_theme_place_and_words(visitor, mo
     assert listed(visitor("lin").open("/calendar/manage?words=机关一支部")) == "别处 机关一支部"
 
 
-def test_manage_list_groups_the_events_of_a_series_into_one_selectable_row(visitor, repeat):
+def test_event_management_list_shows_a_series_as_one_selectable_row(visitor, repeat):
     span = {"units": ["东一", "东二", "西一"], "since": date(2030, 3, 1), "until": date(2030, 4, 30)}
     series, other = (repeat("西樵镇", title=title, **span) for title in ("党日", "学习"))
     first, _, second, _, cancelled, _ = events_of(series)
@@ -92,7 +92,7 @@ def test_manage_list_groups_the_events_of_a_series_into_one_selectable_row(visit
     )
 
 
-def test_invalid_date_filter_is_kept_and_blocks_selection(visitor, monkeypatch):
+def test_events_cannot_be_selected_while_the_date_filter_is_invalid(visitor, monkeypatch):
     """A typhoon, and 12.24晚 for the day: not all that is to come may be called off."""
     monkeypatch.setattr("xiqiao.core.paging.paginate.__defaults__", (1, 2))
     feng, path = visitor("feng"), "/calendar/manage?until=12.24晚"
@@ -145,7 +145,7 @@ def test_events_of_other_units_cannot_be_selected_for_a_bulk_action(visitor):
     feng.open("/calendar/acts/new/end", status=404)
 
 
-def test_select_all_moves_the_events_of_every_page(visitor, repeat, monkeypatch):
+def test_bulk_move_of_all_results_includes_the_events_on_every_page(visitor, repeat, monkeypatch):
     """A typhoon: every branch's party day of one day, and no other day's. What is cancelled keeps none from moving."""
     monkeypatch.setattr("xiqiao.core.paging.paginate.__defaults__", (1, 1))
     to, rhythm = SOON + 4 * ONE_DAY, RepeatRule(Repeat.MONTHLY_DAY, day=SOON.day)
@@ -252,7 +252,7 @@ def test_imported_drafts_are_published_in_batches_with_a_progress_bar(visitor, m
     assert "没有能发布的活动" in feng.post("/calendar/manage", act="publish", chosen=draft.id)
 
 
-def test_copy_form_copies_one_off_events_from_the_previous_month_only_once(visitor):
+def test_copying_the_events_of_the_previous_month_twice_creates_no_duplicates(visitor):
     published("东一", date(2029, 12, 14), title="照旧的")
     feng, path = visitor("feng"), f"/calendar/manage/copy?unit={unit('东一').id}"
     page, next_month = feng.open("/calendar/manage/copy"), later(today(), months=1)

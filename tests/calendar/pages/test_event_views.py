@@ -66,7 +66,7 @@ def test_event_is_visible_to_planners_as_a_draft_and_to_all_once_published(visit
     feng.open(draft, status=404)
 
 
-def test_new_event_form_prefills_the_audience_contact_and_a_working_day_next_week(visitor, ids):
+def test_new_event_form_is_prefilled_with_defaults_for_the_user_and_unit(visitor, ids):
     days = (today() + count * ONE_DAY for count in range(7, 30))
     working_day = next(day for day in days if is_working_day(day, known_days()))
     for unit_key, wants_reply, audience, neighbours in (("east", "y", "4 15 16", "5"), ("village", "y", "3 4 5", "6")):
@@ -197,7 +197,7 @@ def test_planner_can_create_events_only_for_own_units(visitor, ids):
         )
 
 
-def test_a_past_day_has_to_be_confirmed(visitor, ids):
+def test_creating_an_event_in_the_past_needs_confirmation(visitor, ids):
     feng, path = visitor("feng"), NEW.format(ids["east"])
     refusal = feng.fill_in(path, status=422, **event_said(ids, day=today() - ONE_DAY))
     assert 'name="is_past"' in refusal
@@ -228,7 +228,7 @@ def test_month_picker_changes_month_without_javascript_and_keeps_typed_values(vi
         assert ('value="2030-03-16"' in page, page.form(path)["fields"]["starts"]) == (True, "8:00")
 
 
-def test_event_page_offers_the_record_and_share_buttons_at_the_right_times(visitor, monkeypatch):
+def test_buttons_on_the_event_page_change_as_the_event_approaches_and_ends(visitor, monkeypatch):
     feng = visitor("feng")
     for clock, shown in (
         ("13:29", "复制到微信群"),
@@ -330,7 +330,7 @@ def test_stale_edit_form_shows_both_versions_of_each_changed_field(visitor, stor
     assert (loaded(stored).title, loaded(stored).reason) == ("温家兴改的", "两人商量过")
 
 
-def test_resolving_an_edit_conflict_keeps_the_saved_day_unless_the_user_typed_another(visitor, stored):
+def test_resolving_an_edit_conflict_does_not_revert_the_new_date_of_the_event(visitor, stored):
     feng, wen, path = visitor("feng"), visitor("wen"), f"/calendar/events/{stored}/edit"
     late, moved = wen.open(path), SOON + ONE_DAY
     feng.fill_in(path, day=moved, reason="下雨")
@@ -398,7 +398,7 @@ def test_event_page_shows_the_route_sketch_and_a_note_for_its_lecturer(visitor):
     assert "这次由您主讲。" not in visitor("feng").open(f"/calendar/events/{key}")
 
 
-def test_editing_the_place_keeps_the_chosen_place_and_typed_text_consistent(visitor, stored):
+def test_event_form_keeps_the_selected_place_consistent_with_the_typed_location(visitor, stored):
     feng = visitor("feng")
     for typed, place in (
         ({"place_id": 2}, (2, "")),

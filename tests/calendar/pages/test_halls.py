@@ -44,7 +44,7 @@ def test_calendar_entry_of_a_single_branch_shows_the_station_of_that_branch(part
         assert (OWN in words, EACH in words) == (True, False), path
 
 
-def test_grouped_calendar_entry_shows_the_series_place_and_the_station_of_the_user(party_day, visitor):
+def test_calendar_entry_for_several_branches_shows_where_the_users_branch_meets(party_day, visitor):
     assert f"{EACH} 我的 东一，{OWN}" in visitor("hebo").open("/calendar?scope=town").words
 
 
@@ -62,7 +62,7 @@ def test_the_reminder_of_the_day_before_names_the_station(party_day, person):
     assert detail.endswith(f"{OWN}。")
 
 
-def test_the_notice_of_a_changed_series_names_the_station(party_day, draw_series, person):
+def test_notice_of_a_new_place_for_a_series_names_the_service_station_of_the_branch(party_day, draw_series, person):
     series = db.session.get(Series, party_day.series_id)
     room = one(Place, name="机关党员活动室")
     for place, words, change in ((room, "", f"{OWN} → {room.name}"), (None, EACH, f"{room.name} → {OWN}")):

@@ -34,7 +34,7 @@ def red_buttons(page):
     return re.findall(r'class="button primary"[^>]*>([^<]+)', page.html.partition('id="main"')[2])
 
 
-def test_town_party_day_series_defaults_to_all_branches_and_asks_for_replies(visitor):
+def test_party_day_series_planned_by_the_town_includes_all_branches_by_default(visitor):
     office, path = visitor("zhou"), f"/calendar/series/new?unit={town().id}"
     values = {"kinds": kind_of("party_day").id, "starts": "14:30", "title": "党日", "until": str(soon(40))}
     page = office.fill_in(path, status=200, **values)
@@ -74,7 +74,7 @@ def test_reply_list_shows_the_reply_and_arrival_of_a_member_in_one_row(visitor):
     assert "李丽华 请假（住院），已到" in feng.open(f"/calendar/events/{key}/replies").words
 
 
-def test_changed_event_is_flagged_on_the_desk_and_in_its_notice(visitor):
+def test_changed_event_is_labelled_as_changed_on_the_desk_and_in_its_notice(visitor):
     event = published()
     key = event.id
     edit(event, place_words="祠堂")
@@ -88,21 +88,21 @@ def test_changed_event_is_flagged_on_the_desk_and_in_its_notice(visitor):
     assert answer.location == f"/calendar/events/{key}/text"
 
 
-def test_invitees_and_capacity_are_refused_for_an_audience_that_ignores_them(visitor):
+def test_event_form_refuses_invitees_and_capacity_if_the_audience_is_a_whole_unit(visitor):
     path = f"/calendar/events/new?unit={unit('东一').id}"
     values = {"kinds": kind_of("talk").id, "day": str(week_without_holiday(7)), "starts": "9:00"}
     page = visitor("feng").fill_in(path, status=422, invitees="李丽华", capacity="1", **values)
     assert ("请改成“受邀人员”" in page, "可以限名额" in page) == (True, True)
 
 
-def test_desk_flags_a_changed_place_even_for_the_clerk_who_changed_it(visitor):
+def test_desk_shows_the_new_place_of_an_event_even_to_the_clerk_who_changed_it(visitor):
     key, feng = published(day=soon(1)).id, visitor("feng")
     assert "地点已改" not in feng.open("/")
     edit(loaded(key), place_words="祠堂", by=account("feng"))
     assert "祠堂 地点已改" in feng.open("/").words
 
 
-def test_default_theme_of_a_kind_ignores_drafts_and_other_branches(visitor):
+def test_default_theme_of_a_new_event_is_not_taken_from_drafts_or_other_branches(visitor):
     published("东二", theme="做红色达人")
     plan_event(drawn_up(theme="传红色经典"))
     db.session.commit()

@@ -77,7 +77,7 @@ def test_series_preview_shows_dates_shifted_by_holidays_before_saving(visitor, i
     )
 
 
-def test_series_is_previewed_again_if_dates_units_or_end_changed(visitor, ids):
+def test_series_form_shows_a_new_preview_if_the_schedule_or_units_are_changed(visitor, ids):
     wen, path = visitor("wen"), f"/calendar/series/new?unit={ids['village']}"
     page = wen.fill_in(path, status=200, **series_said(ids, repeat="weekly", weekday=3))
     assert "最近 12 次： 2026年9月3日" in page.words

@@ -36,7 +36,7 @@ ADDRESSES = {
 }  # fmt: skip
 
 
-def test_impossible_dates_and_ids_are_not_found(visitor):
+def test_calendar_urls_with_impossible_dates_or_ids_return_404(visitor):
     lin = visitor("lin")
     for path, status in ADDRESSES.items():
         lin.open(f"/calendar{path}", status=status)
@@ -90,7 +90,7 @@ def test_month_view_lists_the_events_of_the_chosen_day_or_else_upcoming_events(v
     assert re.findall(r'"turn-to" href="/calendar/month/2030/(\d)\?scope=village&amp;theme=1', page.html) == ["2", "4"]
 
 
-def test_list_shows_up_to_sixty_days_and_paging_continues_where_it_ended(visitor, spring, monkeypatch):
+def test_calendar_list_is_paged_by_up_to_sixty_days_without_gaps(visitor, spring, monkeypatch):
     for most, days, next_day in ((30, "2.25 2.28 3.1 3.31", "04-01"), (2, "2.25 2.28", "03-01")):
         monkeypatch.setattr("xiqiao.calendar.views.LINES_IN_LIST", most)
         page = visitor("hebo").open("/calendar?day=2030-1-30")
@@ -112,7 +112,7 @@ def test_invitation_only_event_is_in_the_personal_plan_but_not_in_the_group_chat
     )
 
 
-def test_bulk_action_started_from_a_calendar_entry_covers_only_the_events_of_that_entry(visitor, repeat):
+def test_bulk_move_started_from_a_calendar_entry_includes_only_its_events(visitor, repeat):
     """Under one theme, two branches plan alike, a third something else, three invite people, and one has a series."""
     day = date(2030, 3, 5)
     repeat("西樵镇", units=["东一"], since=day, until=day, starts="15:30")
@@ -151,7 +151,7 @@ def test_dates_awaiting_a_holiday_notice_are_marked_provisional_in_every_view(vi
         assert "（暂定）" in feng.open(f"/calendar{path}"), path
 
 
-def test_waitlisted_member_sees_a_badge_in_their_own_list(visitor):
+def test_waitlisted_member_sees_a_badge_in_their_personal_calendar(visitor):
     activity("麦小苗", "何炳坤", day=SOON)
     for login, waits in (("mai", False), ("hebo", True)):
         page = visitor(login).open(f"/calendar?scope=mine&day={SOON}")
@@ -170,7 +170,7 @@ def test_no_link_leads_beyond_the_first_or_last_calendar_year(visitor):
         assert beyond not in hebo.open(path).html
 
 
-def test_list_with_thirty_events_stays_within_the_page_size_budget(visitor):
+def test_calendar_page_with_thirty_events_stays_within_the_size_limit(visitor):
     for number in range(30):
         published(day=date(2030, 3, 1 + number // 2), starts=f"{8 + number % 10}:00", ends="21:00")
     hebo = visitor("hebo")

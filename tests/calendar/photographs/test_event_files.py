@@ -91,7 +91,7 @@ def pictured(*args, **more):
     return photographs_of(event)[0]
 
 
-def test_latest_photographs_show_one_per_event_and_skip_invitation_only_events(person, visitor, monkeypatch):
+def test_recent_photographs_include_one_per_event_and_none_from_private_events(person, visitor, monkeypatch):
     own = [pictured("东一", date(2030, 3, day), title=f"第{day}项") for day in (7, 6, 5, 4, 3, 2)]
     neighbours = pictured("东二", date(2030, 3, 8))
     pictured("东一", date(2030, 3, 9), **invited("麦小苗"))
@@ -116,7 +116,7 @@ def test_attachment_can_be_added_read_by_participants_and_removed(visitor):
     hebo.open(path, status=404)
 
 
-def test_upload_message_separates_new_from_duplicate_files_despite_a_warning(visitor):
+def test_upload_message_says_which_files_are_new_and_which_are_duplicates(visitor):
     feng = visitor("feng")
     feng.post(f"{EVENT}/files", file=(io.BytesIO(b"%PDF-1"), "通知.pdf"))
     feng.open(EVENT)

@@ -50,7 +50,7 @@ def test_new_event_notifies_its_audience_unit_and_all_units_below(bell):
     assert {login: len(bell(login)) for login in counts} == counts
 
 
-def test_place_change_and_restoration_give_change_notices(bell):
+def test_members_are_notified_when_an_event_changes_place_or_is_restored(bell):
     edit(event := published(), place_words="村委会二楼")
     (notice,) = bell()
     assert (notice.kind, notice.heading, notice.is_pressing) == (NoticeKind.CHANGED, "地点已改", True)
@@ -69,14 +69,14 @@ def test_users_are_not_notified_of_their_own_actions(bell, person):
     assert bell("hebo") == []  # nor is what was true before it
 
 
-def test_notice_of_events_published_together_is_not_replaced_by_a_reminder(bell):
+def test_reminder_of_one_event_does_not_hide_the_notice_of_others_published_with_it(bell):
     moment = now()
     for days in (1, 9):
         publish_event(plan_event(drawn_up(day=soon(days))), at=moment)
     assert kinds(bell()) == [NoticeKind.TOMORROW, NoticeKind.PUBLISHED]
 
 
-def test_cancellation_is_listed_first_for_three_days(bell):
+def test_cancellation_notice_stays_above_other_notices_for_three_days(bell):
     moment = now() - 5 * ONE_DAY
     cancel_event(published(), "台风", at=moment)
     publish_event(plan_event(drawn_up()), at=moment + SECOND)
@@ -98,7 +98,7 @@ def test_change_to_a_past_event_notifies_only_if_it_was_moved_into_the_past(bell
     assert [notice.event.title for notice in bell()] == ["提前开了的"]
 
 
-def test_cancellation_in_an_open_series_notifies_only_members_who_signed_up(repeat, bell):
+def test_cancelling_an_event_of_a_series_with_sign_up_notifies_only_those_signed_up(repeat, bell):
     series = repeat(audience_kind=Audience.OPEN, since=soon(), until=soon(100), on=soon(-1))
     assert kinds(bell("hebo")) == kinds(bell("mai")) == [NoticeKind.PUBLISHED]
     event = events_of(series)[1]
@@ -194,7 +194,7 @@ def test_lecturer_with_an_unanswered_request_is_only_reminded_to_answer_it(bell,
     assert bell(moment=event.starts_at) == []
 
 
-def test_marking_seen_from_an_older_page_does_not_make_notices_unread(context):
+def test_marking_notices_as_seen_on_a_stale_page_does_not_make_others_unread(context):
     hebo, late = account("hebo").id, now()
     see_all(hebo, late)
     see_all(hebo, late - SECOND)
@@ -220,7 +220,7 @@ def test_each_notice_kind_can_be_turned_off(bell, person):
     assert bell("mai") == []
 
 
-def test_moves_and_cancellations_are_listed_for_two_weeks_in_order_of_day(bell):
+def test_notices_of_moved_or_cancelled_events_are_listed_by_day_for_two_weeks(bell):
     cancel_event(published(day=soon(30)), "台风")
     published(day=soon())
     for first, *days in ((25, 40, 50), (40, 27), (13, 35), (12, 36)):

@@ -110,7 +110,7 @@ def test_desk_lists_events_cancelled_or_moved_today(visitor, monkeypatch):
     assert "今天有" not in visitor("feng").open("/")
 
 
-def test_desk_and_card_show_the_soonest_changes_and_link_to_the_rest(visitor, person):
+def test_desk_and_member_card_show_changes_to_the_soonest_events_first(visitor, person):
     code = issue_card(member("何炳坤"), by=person("feng"), at=now()).code
     published(day=soon(1), title="照常的")
     cancel_event(published(day=soon(2), title="后天的"), "台风")

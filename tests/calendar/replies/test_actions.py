@@ -45,7 +45,7 @@ def test_latest_reason_for_leave_is_stored_but_not_logged(meeting):
     assert answer(meeting, "罗耀祥", reason="住院").reason == ""
 
 
-def test_after_a_move_the_summary_separates_valid_from_outdated_replies(meeting):
+def test_reply_summary_of_a_moved_event_separates_valid_from_outdated_replies(meeting):
     people = [member(name) for name in ("罗耀祥", "李丽华", "黄国权")]
     answer(published(wants_reply=True), "黄国权")
     first = answer(meeting, "罗耀祥")
@@ -66,7 +66,7 @@ def test_after_a_move_the_summary_separates_valid_from_outdated_replies(meeting)
 # -- until when
 
 
-def test_only_the_branch_can_enter_replies_between_the_deadline_and_the_event_start(context):
+def test_after_the_deadline_replies_can_be_entered_only_on_behalf_of_members(context):
     event = published(wants_reply=True, reply_until=at(soon(5), "18:00"))
     answer(event, "罗耀祥", at=event.reply_until - timedelta(seconds=1))
     with pytest.raises(RuleBroken, match="回复已经截止，请直接联系支部"):

@@ -101,7 +101,7 @@ def test_capacity_cannot_drop_below_the_confirmed_sign_ups(full):
     assert full.capacity == 3
 
 
-def test_own_reply_text_reports_a_withdrawal_or_an_expired_waiting_list_place(full):
+def test_member_is_told_that_they_withdrew_or_never_got_off_the_waiting_list(full):
     leave(full, "罗耀祥")
     assert [own_reply(full, member(name), full.starts_at).text for name in ("罗耀祥", "郭美玲")] == [
         "您已退出报名。",

@@ -16,7 +16,7 @@ def two_events():
     return map(loaded, [published(audience=["东一", "东二"], wants_reply=True).id for _ in range(2)])
 
 
-def test_only_the_answers_of_the_given_members_are_copied(context):
+def test_copying_replies_to_another_event_includes_only_the_given_members(context):
     source, target = two_events()
     for name in ("何炳坤", "谭永福"):
         answer(source, name)
@@ -25,7 +25,7 @@ def test_only_the_answers_of_the_given_members_are_copied(context):
     assert (replies(target).keys(), people_who_came(target)) == ({member("何炳坤").id}, [member("何炳坤")])
 
 
-def test_carry_answers_keeps_the_later_of_two_replies(context):
+def test_copying_replies_to_another_event_keeps_the_newer_reply_of_each_member(context):
     source, target = two_events()
     earlier = now() - timedelta(hours=1)
     answer(source, "何炳坤", at=earlier)

@@ -48,7 +48,7 @@ def proposed(text):
     )
 
 
-def test_names_count_as_attending_only_below_group_or_attendance_headings():
+def test_heading_in_a_chat_list_decides_whether_the_names_below_count_as_attending():
     for heading, answer in (
         ("病假：", None),
         ("❌：", None),
@@ -60,11 +60,11 @@ def test_names_count_as_attending_only_below_group_or_attendance_headings():
         assert (line.answer and line.answer.label, line.is_doubtful) == (answer, answer is None), heading
 
 
-def test_contact_named_for_leave_requests_is_not_read_as_excused():
+def test_contact_person_for_leave_in_a_chat_list_is_not_read_as_excused():
     assert read_chain("主题党日，如需请假请联系王芳\n1. 李明", ROLL)[0].answer is None
 
 
-def test_chain_line_proposes_a_reply_only_if_it_is_unambiguous():
+def test_line_of_a_chat_list_is_read_as_a_reply_only_if_it_is_unambiguous():
     for line, expected in cases(LINES):
         assert proposed(line) == expected, line
     assert proposed("#接龙\n\n1. 王芳\n2. 王芳 请假\n3. ") == "5 5请假"
@@ -76,7 +76,7 @@ def replies(key):
     return {row.member.name: row.answer.label + row.reason for row in (*summary.attending, *summary.excused)}
 
 
-def test_pasted_chain_keeps_replies_that_members_gave_themselves_and_can_be_undone(visitor):
+def test_pasted_chat_list_does_not_overwrite_replies_that_members_gave_themselves(visitor):
     event = published(wants_reply=True, contact="冯月好", content="1. 何炳坤")
     excuse(event, "黄国权", "住院")
     key, feng = event.id, visitor("feng")
@@ -90,7 +90,7 @@ def test_pasted_chain_keeps_replies_that_members_gave_themselves_and_can_be_undo
     assert replies(key) == {"黄国权": "请假住院"}
 
 
-def test_chain_warns_before_overwriting_a_reply_that_came_meanwhile(visitor):
+def test_saving_a_pasted_chat_list_warns_before_overwriting_a_newer_reply(visitor):
     key, feng = published(wants_reply=True).id, visitor("feng")
     path = f"/calendar/events/{key}"
     assert "还没有人接龙" in feng.post(f"{path}/chain", status=422, text=event_text(loaded(key)))
@@ -113,7 +113,7 @@ def test_namesakes_are_distinguished_by_birth_month_on_reply_and_arrival_lists(v
         assert sorted(notes) == [("何健", "1966-01"), ("何健", "1991-02")]
 
 
-def test_nothing_is_proposed_as_attending_below_a_heading_about_leave():
+def test_names_below_a_leave_heading_in_a_chat_list_are_not_read_as_attending():
     for heading in (
         "请假：",
         "二、请假人员",
@@ -129,7 +129,7 @@ def test_nothing_is_proposed_as_attending_below_a_heading_about_leave():
         assert proposed(f"{sentence}\n1. 王芳") == " 5参加", sentence
 
 
-def test_chain_text_with_a_different_event_time_is_detected():
+def test_pasted_chat_list_that_mentions_a_different_event_time_is_detected():
     day, hours = date(2027, 1, 5), (14 * 60 + 30, 16 * 60 + 30)
     others = ("时间：2027年2月14日（周日）14:30–16:30", "时间：2027年1月5日（周二）19:00–20:00", "时间：2026-01-05")
     touching = ("时间：1月5日 16:30–18:00", "时间：1月5日 13:00–14:30")
@@ -140,7 +140,7 @@ def test_chain_text_with_a_different_event_time_is_detected():
         assert other_time_line(text, day, hours) == "", text
 
 
-def test_button_for_the_remaining_names_marks_only_unambiguous_ones_as_attending(visitor):
+def test_marking_the_rest_of_a_chat_list_as_attending_skips_ambiguous_lines(visitor):
     key, feng = published(day=ago(1), wants_reply=True).id, visitor("feng")
     path = f"/calendar/events/{key}"
     text = "例 一组 张三\n1. 一组 关树根\n2. 李丽华[抱拳]\n3. 温家兴 ✗\n4. 罗耀祥 不去\n请假：\n1. 何炳坤"
@@ -156,7 +156,7 @@ def test_button_for_the_remaining_names_marks_only_unambiguous_ones_as_attending
     assert "没有要登记的回复" in feng.submit(page, f"{path}/chain", status=422, act=None)
 
 
-def test_second_chain_can_change_a_copied_reply_from_attending_to_leave(visitor):
+def test_pasting_a_newer_chat_list_can_change_a_reply_from_attending_to_excused(visitor):
     key, feng = published(wants_reply=True).id, visitor("feng")
     reply_herself(loaded(key), "罗耀祥")
     path = f"/calendar/events/{key}/chain"

@@ -119,7 +119,7 @@ def test_attendance_count_is_the_same_everywhere_regardless_of_entry_order(visit
 
 
 @pytest.mark.both_engines
-def test_complete_record_replaces_the_arrival_buttons_until_voided_or_unlinked(day):
+def test_arrival_buttons_are_hidden_while_a_meeting_record_has_complete_attendance(day):
     for give_up in (
         lambda: unlink_event(day.record, loaded(day.key), by=account("feng"), at=now()),
         lambda: void(day.record, "记错了"),
@@ -143,7 +143,7 @@ def test_arrival_list_stays_editable_until_the_meeting_has_begun(day, monkeypatc
 
 
 @pytest.mark.parametrize("is_complete", [False, True])
-def test_recorded_absence_is_overridden_by_an_individual_arrival_but_not_a_bulk_one(day, is_complete):
+def test_recorded_absence_can_be_changed_to_present_individually_but_not_in_bulk(day, is_complete):
     day.begin()
     day.mark(is_complete=is_complete)
     everybody = [person.id for person in expected_people(loaded(day.key))]
@@ -166,7 +166,7 @@ def test_a_leave_that_contradicts_the_record_is_refused(day):
     assert day.presence_of(SICK) == (Presence.ABSENT, AbsenceReason.ILLNESS)
 
 
-def test_scans_at_the_door_are_shown_beside_the_count_of_a_complete_record(day, visitor):
+def test_check_in_scans_do_not_change_the_attendance_count_of_a_complete_record(day, visitor):
     day.begin()
     day.mark(is_complete=True)
     event = loaded(day.key)

@@ -39,7 +39,7 @@ def test_reply_from_a_stale_page_needs_confirmation_after_a_move(visitor):
             hebo.submit(asked, path_of(event, act), status=303)
 
 
-def test_refused_stale_reply_keeps_the_typed_reason_or_says_the_event_is_cancelled(visitor):
+def test_reply_form_keeps_the_typed_reason_if_the_event_was_moved_meanwhile(visitor):
     event, hebo = published(wants_reply=True), visitor("hebo")
     old = hebo.open(path_of(event))
     put_off(event, soon(11))
@@ -167,7 +167,7 @@ def shared(context):
     )
 
 
-def test_recorder_sees_only_own_branch_members_on_every_list(visitor, shared):
+def test_attendance_lists_show_a_recorder_only_the_members_of_their_own_branch(visitor, shared):
     member("谭永福").phone = "13900004444"
     feng = visitor("feng")
     assert path_of(shared, "replies") in feng.open(path_of(shared))
@@ -191,7 +191,7 @@ def test_recorder_can_enter_replies_and_arrivals_only_for_own_branch_members(vis
     assert " 1 已到" in feng.open(path).words
 
 
-def test_lists_of_an_invitation_only_event_are_404_for_another_village(visitor):
+def test_attendance_lists_of_a_private_event_return_404_for_another_village(visitor):
     event = published("东二", **invited("谭永福"), wants_reply=True)
     for part in ("replies", "arrivals", "sign-in-sheet"):
         visitor("jie").open(path_of(event, part), status=404)

@@ -50,7 +50,7 @@ from xiqiao.operations.nightly import nightly
 # -- the dates
 
 
-def test_series_date_on_a_day_off_is_shifted_without_creating_a_duplicate(draw_series):
+def test_series_event_on_a_non_working_day_is_moved_without_creating_a_duplicate(draw_series):
     mondays, saturdays = (RepeatRule(Repeat.WEEKLY, weekday=day) for day in (0, 5))
     for rhythm, shift, period, days in (
         (FIFTH, Shift.LATER, "09-01 12-31", "09-07 10-08 11-05 12-07"),
@@ -117,7 +117,7 @@ def test_a_series_that_contradicts_itself_or_is_too_large_is_refused(draw_series
         assert sentence in refusal_of(preview_of, drawn, AUGUST)
 
 
-def test_preview_lists_similar_events_in_the_same_months_or_on_the_same_days(draw_series, repeat):
+def test_preview_of_a_new_series_lists_similar_events_that_already_exist(draw_series, repeat):
     span = {"since": date(2030, 3, 2), "until": date(2030, 4, 20), "units": ["东一", "东二"]}
     for title, short_name, day in (
         ("上月", "东一", "02-28"),
@@ -144,7 +144,7 @@ def test_preview_lists_similar_events_in_the_same_months_or_on_the_same_days(dra
 # -- going on
 
 
-def test_series_is_silently_extended_a_year_ahead_for_the_remaining_units(repeat):
+def test_series_is_extended_a_year_ahead_without_notifying_members(repeat):
     series, on = repeat("樵东村", units=["东一", "东二", "西一"]), date(2026, 10, 20)
     assert [series.id in due_series(date(2026, 10, day)) for day in (2, 3)] == [False, True]
     dissolve("东二", on)
@@ -160,7 +160,7 @@ def test_series_is_silently_extended_a_year_ahead_for_the_remaining_units(repeat
     )
 
 
-def test_series_is_extended_with_the_place_of_its_last_event_if_its_own_place_closes(repeat):
+def test_series_whose_place_closes_continues_at_the_place_of_its_last_event(repeat):
     hall = hall_of(unit("东一"))
     series = repeat("樵东村", units=["东一", "东二"], place=hall, place_words="")
     repeat(since=date(2028, 1, 1))
@@ -287,7 +287,7 @@ def test_holiday_notice_does_not_move_past_events(late_notice):
     assert [bool(misplaced_in(late_notice, date(2027, 2, day))) for day in (4, 5)] == [True, False]
 
 
-def test_realignment_avoids_a_day_on_which_the_unit_already_has_an_event(late_notice):
+def test_holiday_rescheduling_avoids_days_on_which_the_unit_already_has_an_event(late_notice):
     day, march = date(2027, 2, 12), events_of(late_notice, "东一")[6]
     put_off(march, day)
     assert list(misplaced_in(late_notice).values()) == [None, day]
@@ -295,7 +295,7 @@ def test_realignment_avoids_a_day_on_which_the_unit_already_has_an_event(late_no
     assert list(misplaced_in(late_notice).values()) == [day, day]
 
 
-def test_event_shifted_onto_the_day_or_week_of_another_is_cancelled(without_2027, repeat):
+def test_event_is_cancelled_if_a_holiday_pushes_it_onto_another_of_its_series(without_2027, repeat):
     series = repeat(rhythm=THURSDAYS, since=date(2027, 1, 1))
     for last, days in ((10, [None]), (13, [None]), (14, [date(2027, 1, 15), None])):
         enter_notice(2027, f"元旦：1月1日放假。春节：1月7日至{last}日放假。")
@@ -305,7 +305,7 @@ def test_event_shifted_onto_the_day_or_week_of_another_is_cancelled(without_2027
     assert (first.state, second.state, second.reason) == (EventState.MOVED, EventState.CANCELLED, DUPLICATE_REASON)
 
 
-def test_realignment_moves_an_event_back_to_the_day_freed_by_a_dropped_event(repeat):
+def test_holiday_rescheduling_can_reuse_the_day_freed_by_a_dropped_event(repeat):
     enter_notice(2027, "元旦：1月1日放假。春节：1月14日放假。")
     series = repeat(rhythm=THURSDAYS, since=date(2027, 1, 1))
     enter_notice(2027, "元旦：1月1日放假。春节：1月7日至13日放假。")

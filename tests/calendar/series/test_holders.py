@@ -176,7 +176,7 @@ def test_the_desk_names_a_branch_without_a_party_day(office, in_db):
     assert "月还没有的：柳塘新村" in office.open("/")
 
 
-def test_undoing_bulk_changes_also_reverts_a_branch_that_was_added_later(office, in_db):
+def test_undoing_bulk_changes_also_restores_the_events_of_a_branch_added_later(office, in_db):
     def plan(name):
         event = party_days(name)[-1]
         return event.starts_at, event.place_words, event.state.label

@@ -13,7 +13,7 @@ from xiqiao.operations.schema import MIGRATIONS
 
 
 @pytest.mark.both_engines
-def test_migration_flags_only_series_covering_all_branches_of_their_planner(repeat):
+def test_migration_marks_a_series_as_for_all_branches_only_if_it_includes_them_all(repeat):
     of_village = [branch.short_name for branch in branches_below(unit("樵东村"))]
     plans = (("樵东村", of_village), ("西樵镇", of_village), ("西樵镇", None), ("东一", None))
     keys = [repeat(planner, units=units, until=date(2026, 9, 30)).id for planner, units in plans]

@@ -59,7 +59,7 @@ def test_each_feed_kind_contains_the_expected_events(planned):
         assert titles(subscribed(kind, unit=unit, about=about)) & planned == expected, (kind, unit, about)
 
 
-def test_open_event_is_in_the_personal_feed_only_for_confirmed_members_and_its_lecturer(context):
+def test_event_with_sign_up_is_only_in_the_feeds_of_confirmed_members_and_its_lecturer(context):
     event, other = activity(NAME, title="研学"), activity("麦小苗", NAME, title="义诊")
     mine = subscribed(FeedKind.PERSONAL)
     assert titles(mine) & {"研学", "义诊"} == {"研学"}
@@ -92,7 +92,7 @@ def test_feed_covers_two_months_back_and_400_days_ahead(context):
     }
 
 
-def test_feed_event_has_all_details_and_stays_when_cancelled(context):
+def test_cancelled_event_stays_in_the_feed_with_all_its_details(context):
     route, lecturer = one(Route, id=1), lecturer_named(NAME)
     event = published(route=route, lecturer=lecturer, kinds=("training",), online="直播", contact="冯", content="带笔")
     assert as_feed_event(event).status is FeedStatus.CONFIRMED
@@ -153,7 +153,7 @@ def test_large_feed_needs_few_sql_statements(address, statements):
     assert len(seen) <= 12, seen
 
 
-def test_town_feed_shows_a_town_wide_series_only_for_the_branch_of_the_subscriber(person):
+def test_town_feed_omits_the_events_of_other_branches_in_a_town_wide_series(person):
     feed = make_feed(FeedKind.TOWN, unit=None, theme=None, by=person("hebo"), at=now())
     events = [event for event in events_in(feed, today()) if event.title == "每月5日主题党日"]
     assert {event.unit.short_name for event in events} == {"东一"}
