@@ -63,7 +63,7 @@ def test_monthly_duty_appears_on_the_desk_ten_days_before_the_month_ends(on, vis
         assert "支部</th>" not in visitor(login).open("/")
 
 
-def test_duty_is_urgent_in_the_last_20_days_of_a_quarter_or_60_of_a_year(context):
+def test_meeting_duty_is_urgent_in_the_last_20_days_of_its_quarter_or_60_days_of_its_year(context):
     enable("东一")
     for days, months in ((20, {3, 12}), (21, {12}), (60, {12}), (61, set())):
         urgent = urgent_duties(board(), WHOLE.until - timedelta(days))
@@ -71,7 +71,7 @@ def test_duty_is_urgent_in_the_last_20_days_of_a_quarter_or_60_of_a_year(context
 
 
 @pytest.mark.both_engines
-def test_late_duties_of_earlier_quarters_stay_on_the_desk_in_one_line(in_db, on, visitor):
+def test_desk_shows_overdue_meetings_of_earlier_quarters_in_one_line(in_db, on, visitor):
     in_db(lambda: final("东一", LAST, "party_day"))
     on(LAST + timedelta(days=5))
     feng = visitor("feng")
@@ -121,7 +121,7 @@ def test_office_desk_counts_branches_that_held_all_meetings_due_this_month(in_db
     assert "1 / 2 个支部6月已开齐" in visitor("lin").open("/").words
 
 
-def test_no_page_gives_the_hour_of_a_provisional_event(in_db, visitor):
+def test_start_time_of_a_provisional_event_is_not_shown_on_any_page(in_db, visitor):
     """One by one, gathered for the town, asked for a reply, and in the text for a group."""
     day = soon(3)
     with in_db:
@@ -159,7 +159,7 @@ def test_desk_keeps_asking_for_the_record_of_an_old_meeting(in_db, visitor):
     assert "去年的主题党日" not in visitor("feng").open("/"), "the office did not use the system then"
 
 
-def test_desk_shows_a_reopened_record_with_its_reason_and_other_drafts_in_one_line(as_recorder, person):
+def test_desk_lists_a_reopened_record_separately_from_other_drafts(as_recorder, person):
     thursday, tuesday = date(2025, 3, 6), date(2025, 3, 11)
     meeting = loaded(final("东一", thursday, source=Source.WORKBOOK).id)
     reopen(meeting, "日期抄错")
@@ -184,7 +184,7 @@ def test_desk_asks_for_the_previous_yearbook_with_a_deadline_of_january_10(as_re
     assert lines(person("lin"), "报送手册") == [(title, "东一、西一", "/meetings/books", due)]
 
 
-def test_desk_shows_a_due_task_to_its_owner_or_to_the_branch_if_the_owner_died(as_recorder, person):
+def test_due_task_moves_to_the_desk_of_the_branch_when_its_owner_dies(as_recorder, person):
     meeting = started()
     for owners, days in (("何炳坤、李丽华", 7), ("何炳坤", 8), ("李丽华", 1), ("何炳坤", 0), ("何炳坤", 0), ("甲", 0)):
         give_task(meeting, None, Task(text="量路", owner_name=owners, due_on=soon(days)))
@@ -207,7 +207,7 @@ def test_recorder_with_office_and_village_roles_still_sees_missed_branch_duties(
     assert "个支部6月已开齐" in page
 
 
-def test_desk_does_not_ask_for_a_party_day_recorded_five_days_after_its_planned_date(in_db, on, visitor):
+def test_desk_does_not_ask_for_the_record_of_a_party_day_already_recorded_under_a_later_date(in_db, on, visitor):
     with in_db:
         for month in (5, 6):
             published("东一", date(LAST.year, month, 5), title=f"{month}月党日")

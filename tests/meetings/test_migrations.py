@@ -28,7 +28,7 @@ def upgrade_again(since="0090"):
         step(str(MIGRATIONS), revision)
 
 
-def test_migration_restricts_unreviewed_criticism_and_stores_its_writer(context):
+def test_migration_marks_minutes_as_criticism_if_they_may_contain_unreviewed_criticism(context):
     liang = account("liang")
     for text, answers in (("提出批评。", []), ("提出批评。", ["criticism"]), ("修路。", []), ("", [])):
         meeting = started("东一", headings=[MINUTES])

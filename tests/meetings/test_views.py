@@ -102,7 +102,7 @@ def test_starting_a_joint_party_day_creates_a_separate_record_for_each_branch(vi
     feng.open(f"/meetings/{records['东二'][0]}/minutes", status=404)
 
 
-def test_invalid_start_form_shows_the_error_and_keeps_the_typed_values(visitor, in_db):
+def test_new_meeting_form_keeps_the_typed_values_after_a_validation_error(visitor, in_db):
     feng = visitor("feng")
     unit, kind = unit_id(in_db, "东一"), kind_id(in_db, "party_lecture")
     page = feng.open(f"/meetings/new?unit={unit}")
@@ -117,7 +117,7 @@ def test_invalid_start_form_shows_the_error_and_keeps_the_typed_values(visitor, 
         assert "😀祠堂" in answer, fields
 
 
-def test_the_list_is_filtered_by_words_unit_kind_state_and_year(visitor, in_db):
+def test_meeting_list_shows_only_the_records_that_match_each_filter(visitor, in_db):
     with in_db:
         final("樵东村", date(2025, 1, 1), "joint_meeting", title="路灯")
         final("第一小组", date(2024, 12, 31), "group_meeting")
@@ -136,7 +136,7 @@ def test_the_list_is_filtered_by_words_unit_kind_state_and_year(visitor, in_db):
         assert "".join(re.findall(r'href="/meetings/(\d)"', zhou.open(f"/meetings?{query}").html)) == found, query
 
 
-def test_group_meeting_begun_at_the_branch_asks_for_the_group(visitor, in_db):
+def test_new_meeting_form_of_a_branch_requires_a_group_for_a_group_meeting(visitor, in_db):
     unit, kind, group = unit_id(in_db, "东一"), kind_id(in_db, "group_meeting"), unit_id(in_db, "第一小组")
     feng, action = visitor("feng"), f"/meetings/new?unit={unit}"
     page, assembly = feng.open(action), kind_id(in_db, "members_meeting")
@@ -162,7 +162,7 @@ def test_group_meeting_begun_from_an_event_asks_for_the_group(visitor, in_db):
     assert 'name="group"' in feng.open(answer.location).html
 
 
-def test_the_only_group_of_a_branch_need_not_be_chosen(visitor, in_db):
+def test_new_group_meeting_defaults_to_the_only_group_of_the_branch(visitor, in_db):
     feng, action = visitor("feng"), f"/meetings/new?unit={unit_id(in_db, '东一')}"
     page = feng.open(action)
     with in_db:

@@ -29,7 +29,7 @@ def test_new_or_restored_file_is_restricted_until_the_criticism_question_is_answ
     ji.open("/meetings/1/files/2", 403)
 
 
-def test_answering_no_criticism_on_a_stale_page_keeps_a_newer_file_restricted(visitor):
+def test_newer_file_stays_restricted_if_criticism_is_denied_on_a_stale_page(visitor):
     feng = begun(visitor, file=page())
     feng.visitor.post("/meetings/1/files", status=303, file=page("green"))
     assert "刚刚改过" in feng.press("没有", "criticism").page

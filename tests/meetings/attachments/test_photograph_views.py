@@ -54,7 +54,7 @@ def test_photograph_sheet_has_at_most_six_photographs_and_no_duplicates(feng, in
     assert in_db(lambda: [file.words for file in loaded(1).files]) == [None, *[""] * 6, None]
 
 
-def test_htmx_upload_reports_refusals_and_preserves_typed_captions(feng):
+def test_htmx_photograph_upload_shows_errors_and_keeps_the_typed_captions(feng):
     answer = feng.post(PHOTOGRAPHS, True, 201, photo=(BytesIO(photograph()), "合影.jpg"))
     assert ("hx-preserve" in answer, answer.response.headers["HX-Retarget"]) == (True, "#photographs-sent")
     assert "讲稿.pdf：" in feng.post(PHOTOGRAPHS, True, 422, photo=(BytesIO(pdf()), "讲稿.pdf"))

@@ -163,7 +163,7 @@ def test_final_version_keeps_an_attachment_removed_after_reopening(visitor, feng
     visitor("liang").open(second, status=403)  # criticism that is marked later counts too
 
 
-def test_paper_check_records_who_checked_and_can_be_undone(visitor, feng, in_db):
+def test_check_against_the_paper_record_names_the_checker_and_can_be_undone(visitor, feng, in_db):
     wen = visitor("wen")
     assert feng.fill_in(FILES, CHECKING).location == RECORD
     assert "已与纸质记录核对：冯月好" in wen.open(RECORD)

@@ -49,7 +49,7 @@ def test_attendance_form_prefilled_from_event_arrivals_is_saved_with_one_click(v
     assert f"实到 {count} 人，缺席 2 人" in feng.open(f"/meetings/{key}/minutes").words
 
 
-def test_event_list_omits_earlier_arrivals_but_includes_leave_entered_later(context):
+def test_attendance_proposed_from_an_event_has_only_entries_not_yet_in_the_record(context):
     event = published("东一", ago(1), wants_reply=True)
     arrive(event, member("冯月好"), by=account("feng"), at=now())
     event_id, meeting = event.id, begun(event)

@@ -28,7 +28,9 @@ def line(presence, expected=True, entitled=True, elects=True, **marks):
         ({"minute": 660}, 3, 5, 2),
     ],
 )
-def test_counts_respect_online_election_and_time_options(options, present, entitled, entitled_present):
+def test_attendance_counts_depend_on_the_options_for_online_election_and_time(
+    options, present, entitled, entitled_present
+):
     guests = [line(presence, False, False, False) for presence in (HERE, AWAY, None)]
     lines = [line(HERE, arrived_minute=600, left_minute=660), line(ONLINE), line(AWAY), line(None), *guests]
     lines += line(HERE, elects=False), line(HERE, entitled=False, elects=False)
@@ -54,5 +56,5 @@ def test_contradictory_attendance_marks_are_refused_with_a_field_error(presence,
     assert words in field_refusal(refuse_mark, mark, name="甲", meeting_day=date(2026, 5, 4), today=date(2026, 5, 6))
 
 
-def test_fingerprints_without_an_id_are_skipped():
+def test_attendance_fingerprints_without_an_id_are_skipped():
     assert read_fingerprints("x.a 7.absent-9f .b") == {7: "absent-9f"}

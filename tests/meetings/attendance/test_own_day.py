@@ -54,7 +54,7 @@ def figures():
     return {line.name: (line.is_expected, line.is_entitled) for line in started("东一", day=DAY).attendance}
 
 
-def test_decisions_of_a_meeting_do_not_change_the_rights_on_its_own_roll():
+def test_decision_on_a_member_does_not_change_their_voting_rights_at_the_same_meeting():
     for number, (_, dates, kind, since, details, *_) in enumerate(DECISIONS):
         enter(enrol(f"党员{number}", short="东一", **dates), kind, str(since), **details)
     roll = figures()
@@ -119,7 +119,7 @@ def test_committee_roll_on_election_day_lists_the_newly_elected_members(last):
         assert started("东一", day=DAY).chair_name == secretary.name
 
 
-def test_group_record_has_the_leader_as_chair_and_the_group_name_of_its_day():
+def test_record_of_a_party_group_is_chaired_by_its_leader_and_keeps_the_old_group_name():
     group, leader = unit("第一小组"), holder()
     db.session.execute(delete(Post))
     db.session.add(Post(unit=group, member=leader, kind=PostKind.GROUP_LEADER, since=DAY, basis="推选"))

@@ -36,7 +36,7 @@ from xiqiao.members.models import Post, PostKind
 from xiqiao.members.rolls import RollStanding
 
 
-def test_roll_refresh_copies_arrivals_and_excused_absences_only_to_unmarked_members(context):
+def test_roll_refresh_copies_event_attendance_only_to_members_not_yet_marked(context):
     other, event = (published("东一", ago(days), wants_reply=True) for days in (1, 2))
     arrive(event, member("黄国权"), by=None, at=now())  # before the record is begun
     meeting = committed(start_record(outline_of(event, [event.unit]), event=event)[0])
@@ -87,7 +87,7 @@ def test_attendance_marks_are_restored_when_people_return_to_the_roll(start, per
     assert (meeting.version, meeting.marks_before) == (4, None)
 
 
-def test_changed_voting_rights_are_reported_and_refreshed_except_for_talks(start):
+def test_roll_refresh_updates_voting_rights_that_have_changed(start):
     meeting = start("东一", day=date(2026, 6, 1))
     enrol("后来的", short="东一", since="2026-06-02")
     newcomer = probationer("麦小禾", "2025-05-01", short="东一")
@@ -130,7 +130,7 @@ def test_roll_must_be_neither_empty_nor_too_long_and_omits_deceased_members(cont
     assert len(call_roll(unit("东一"), [], today())) == 10
 
 
-def test_a_name_is_found_only_if_one_person_has_it(start):
+def test_name_is_matched_to_a_member_on_the_roll_only_if_it_is_unique(start):
     twin = enrol("李丽华", short="东一")
     enrol("郭美玲", short="东一")
     whole = start("东一")

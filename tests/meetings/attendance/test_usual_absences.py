@@ -32,9 +32,7 @@ def absences(key):
 
 
 @pytest.mark.parametrize(("states_day", "clicks"), [(True, 9), (False, 10)])
-def test_record_reusing_twelve_absences_from_the_last_meeting_takes_at_most_ten_clicks(
-    visitor, in_db, states_day, clicks
-):
+def test_recording_a_meeting_with_the_usual_absentees_takes_at_most_ten_clicks(visitor, in_db, states_day, clicks):
     names = [
         f"{family}{given}"
         for family in "赵钱孙吴郑"

@@ -105,7 +105,7 @@ def test_saving_a_stale_page_keeps_absences_ticked_by_another_recorder(feng, vis
     assert (marks()[HE], marks()[GUEST]) == ("缺席", "到会")
 
 
-def test_absence_ticks_autosave_and_one_button_marks_the_rest_present(feng, marks):
+def test_absences_are_autosaved_and_one_button_marks_everyone_else_as_present(feng, marks):
     page, away = feng.open(MINUTES), of(GUAN, absence="illness") | of(HE, note="孙女摆酒")
     assert "m19-note" not in page, "a guest is ticked for coming, and needs no reason"
     answer = feng.submit(page, ABSENCES, htmx=True, status=200, ticked=[GUAN, HE, GUEST], **away)

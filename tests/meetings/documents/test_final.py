@@ -35,7 +35,7 @@ def test_final_record_without_kind_or_version_uses_the_built_in_layout(visitor, 
     assert "主持人（签字）" in words_of(visitor("feng").client.get(f"/meetings/{key}/documents/record.docx").data)
 
 
-def test_stored_document_is_not_served_to_readers_barred_from_its_criticism(visitor, in_db):
+def test_stored_word_file_with_criticism_is_not_served_to_unauthorised_readers(visitor, in_db):
     plain, criticism = in_db(stored), in_db(lambda: stored(kinds=("life_meeting",), headings=["对照检查"]))
     for login, key, is_stored in (("liang", plain, True), ("feng", criticism, True), ("liang", criticism, False)):
         answer = visitor(login).client.get(f"/meetings/{key}/documents/record.docx")

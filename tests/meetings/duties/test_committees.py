@@ -45,7 +45,7 @@ def void(fact):
     fact.superseded_at, fact.superseded_reason = now(), "记错了"
 
 
-def test_committee_seats_count_each_person_once_and_tolerate_a_vacancy():
+def test_committee_needs_two_different_people_in_its_seats():
     year, spring = (WHOLE.since, WHOLE.until), (WHOLE.since, DAY)
     assert committee_spans([(1, year), (2, year), (3, spring)]) == [year]
     assert committee_spans([(1, year), (1, year), (3, spring)]) == [spring]

@@ -49,7 +49,7 @@ def counted(found, key, short="东一"):
     ]
 
 
-def test_records_from_before_the_first_day_of_use_count_but_are_not_required():
+def test_meetings_held_before_the_system_was_in_use_are_counted_but_not_required():
     enable("东一")
     begin(date(YEAR, 11, 12))
     final("东一", date(YEAR, 3, 5), "party_day", source=Source.WORKBOOK)
@@ -147,7 +147,7 @@ def test_ended_branch_has_duties_only_until_its_end():
     assert branch.id not in {duty.debtor.unit_id for duty in board(shown=year_of(date(YEAR + 1, 1, 1))).duties}
 
 
-def test_asked_period_reaches_back_to_the_quarter_in_which_the_first_unit_was_enabled():
+def test_period_checked_for_duties_begins_in_the_quarter_when_the_first_unit_was_enabled():
     enable("东二", on=date(YEAR, 4, 1))
     for enabled_on, since, months in (
         (None, date(YEAR, 1, 1), 6),
@@ -159,7 +159,7 @@ def test_asked_period_reaches_back_to_the_quarter_in_which_the_first_unit_was_en
     assert asked_period([unit("东二").path], date(YEAR, 5, 9)).months == 6
 
 
-def test_completion_by_unit_counts_whole_periods_and_sums_branches_per_village():
+def test_duty_completion_is_counted_in_whole_periods_and_summed_per_village():
     enable("东一", "东二")
     final("东一", date(YEAR, 3, 31), "party_day")
     village, branch = unit("樵东村"), unit("东一")

@@ -46,7 +46,7 @@ def duties_of(debtor: Debtor, rule: DutyRule):
     return [duty for duty in owed([debtor], RULES, {}) if duty.rule == rule]
 
 
-def test_periods_are_those_of_the_calendar():
+def test_duty_periods_are_calendar_months_quarters_and_years():
     periods = [period_of(rhythm, date(2028, 2, 29)) for rhythm in Rhythm]
     assert [f"{period.since} {period.until} {period.label}" for period in periods] == [
         "2028-02-01 2028-02-29 2028年2月",
@@ -141,7 +141,7 @@ def test_unmet_duty_changes_from_upcoming_to_open_to_late():
         (held("04-01"), branch(is_group=True), "党员大会由党支部承担，这个单位的记录不计。"),
     ],
 )
-def test_uncounted_record_gets_a_reason(record, debtor, sentence):
+def test_record_that_meets_no_duty_is_given_an_explanation(record, debtor, sentence):
     settled = settle(owed([debtor], RULES, {}), [held("05-01", key=5), record])
     [finding] = findings(record, settled, RULES, NAMES)
     assert (finding.duty, finding.why_not) == (None, sentence)
@@ -183,7 +183,7 @@ def board():
     return DutyBoard(settle(owed(debtors, rules, {}), records), records, rules, NAMES)
 
 
-def test_duty_board_totals_each_duty_and_lists_records_that_do_not_count_yet(board):
+def test_duty_board_shows_totals_per_duty_and_the_records_not_yet_counted(board):
     assert [
         (line.period.label, line.counted, line.lacking, line.state.label) for line in board.lines(day("07-01"))
     ] == [
@@ -197,7 +197,7 @@ def test_duty_board_totals_each_duty_and_lists_records_that_do_not_count_yet(boa
     assert {duty.period.label for duty in board.within(Period(FIRST, 1))} == {"2026年5月", "2026年第2季度", "2026年"}
 
 
-def test_branch_rows_include_their_groups_and_follow_tree_order(board):
+def test_duty_board_has_one_row_per_branch_including_its_party_groups(board):
     lacking = board.lacking(SPRING.until)
     rows = branch_rows(board, lacking, SPRING.until, reminded=[duty.key for duty in lacking[:-1]])
     assert [astuple(row) for row in rows] == [
@@ -224,6 +224,6 @@ def test_board_has_no_rows_until_the_branch_has_been_enabled_for_a_whole_month(b
         assert (len(shown.rows), shown.is_lacking) == (count, False)
 
 
-def test_period_links_offer_previous_next_and_a_switch_of_quarter_and_year():
+def test_duty_board_links_to_adjacent_periods_and_between_quarter_and_year():
     assert [[*query.values()] for _, query in period_links(SPRING)] == [[2026, 1], [2026, 3], [2026]]
     assert [[*query.values()] for _, query in period_links(YEAR)] == [[2025], [2027], [2026, 1]]

@@ -53,7 +53,7 @@ def test_year_view_collapses_all_quarters_except_the_current_one(visitor, branch
     assert 'class="fold"' not in feng.open(f"/duties/{branch}?{QUARTER}")
 
 
-def test_board_of_a_branch_that_is_not_enabled_says_so_once(visitor, branch, in_db):
+def test_duty_board_says_only_once_that_a_branch_is_not_enabled(visitor, branch, in_db):
     assert visitor("jie").open(f"/duties/{unit_id(in_db, '西一')}").words.count("不计。") == 1
 
 
@@ -175,7 +175,7 @@ def test_typed_attendance_is_checked_against_the_registered_committee_size(visit
     assert in_db(lambda: shortfalls(started(kinds=("committee_meeting",)))) == [], "nobody is marked yet"
 
 
-def test_duty_page_lists_branches_without_the_meeting_by_village(visitor, branch, in_db):
+def test_duty_page_shows_per_village_which_branches_have_not_held_the_meeting(visitor, branch, in_db):
     with in_db:
         enable("西一", on=NINTH.replace(day=1))
         final("东二", NINTH, "party_day")

@@ -80,7 +80,7 @@ def test_life_meeting_stays_restricted_even_if_the_recorder_answers_no_criticism
     assert not is_read_outside(visitor, "太懒")
 
 
-def test_differences_quote_restricted_text_only_to_its_readers(visitor):
+def test_record_check_page_does_not_quote_restricted_text_to_outsiders(visitor):
     answered(begun(visitor, f"关树根住院请假。{CRITICISM}")).press("有 ", "criticism").press("没有表决")
     liang = Clerk(visitor("liang"), PAGE).press("提交主持人确认")
     assert (liang.differences, "住院" in liang.page, "记录无误" in liang.offers()) == (["1. 出席情况"], False, False)

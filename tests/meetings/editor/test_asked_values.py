@@ -58,7 +58,7 @@ def test_vote_proposal_requires_a_subject(visitor, in_db):
     assert head(feng)["议题"] == "修路方案"
 
 
-def test_each_vote_proposal_without_figures_disappears_once_its_form_is_saved(visitor):
+def test_proposed_vote_without_counts_disappears_once_its_form_is_saved(visitor):
     feng = answered(begun(visitor, f"讨论修路，一致通过。{'大家又谈了很久。' * 5}讨论装灯，一致通过。"))
     for left, subject in ((1, "道路"), (0, "路灯")):
         feng.press("填写党员大会决议").press("保存表决", subject=subject, method="hands", in_favour="9")
@@ -92,7 +92,7 @@ def test_accepted_differences_are_printed_on_the_draft_but_not_the_final_record(
     assert "记录无误" not in feng.visitor.open(PAPER)
 
 
-def test_summary_of_pasted_minutes_starts_with_choosing_sentences(visitor):
+def test_meeting_summary_first_asks_which_sentences_of_the_pasted_minutes_to_include(visitor):
     feng = begun(visitor, "会议决定，请老人吃饭。").open("/meetings/1/documents").press("会议纪要（Word）")
     assert ("写入纪要的句子" in feng.page, feng.offers("summary")) == (True, [])
 
@@ -118,7 +118,7 @@ def test_the_subject_of_a_vote_does_not_become_the_theme_of_a_party_day(visitor)
     assert "主题" not in head(feng)
 
 
-def test_lecturer_and_title_are_offered_from_labels_with_spaces(visitor):
+def test_lecturer_and_lecture_title_are_recognised_when_their_labels_contain_spaces(visitor):
     feng = begun(visitor, minutes("spaced-lecturer").replace("党课题目", "题　目"), "党课")
     assert feng.offers("lecturer")[0].startswith("镇党委副书记 方子健")
     assert feng.offers("lecture_title")[0] == "把好作风带到田间地头"

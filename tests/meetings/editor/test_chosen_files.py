@@ -36,7 +36,7 @@ def files(in_db):
     return in_db(lambda: [(file.file.name, file.words) for file in loaded(1).files])
 
 
-def test_chosen_pictures_survive_form_errors_and_an_unreadable_one_is_named(visitor, in_db):
+def test_uploaded_pictures_are_kept_when_the_new_record_form_has_errors(visitor, in_db):
     file = word("见下图。", photograph("red"), bitmap(), photograph("green"))
     feng = Clerk(visitor("feng"), "/meetings/new").press("读取原文", file=file)
     assert "第 2 张图片读不出来" in feng.page
@@ -52,7 +52,7 @@ def test_word_file_with_only_pictures_is_attached_as_restricted_pages(visitor, i
     visitor("ji").open("/meetings/1/files/1", 403)
 
 
-def test_submitting_a_form_after_its_pictures_expired_reports_their_loss(visitor, in_db):
+def test_user_is_told_if_uploaded_pictures_expired_before_the_form_was_submitted(visitor, in_db):
     def stored():
         return {path for path in waiting_folder().parent.rglob("*") if path.is_file()}
 
@@ -120,7 +120,7 @@ def test_pdf_uploaded_with_a_text_is_stored_as_an_attachment_not_a_photograph(vi
     assert files(in_db) == [("签到表.pdf", None), ("会场.jpg", "")]
 
 
-def test_chosen_pages_accumulate_without_duplicates(visitor, in_db):
+def test_photographs_from_several_uploads_are_attached_without_duplicates(visitor, in_db):
     def pages(*colours):
         return [(BytesIO(photograph(colour)), f"{colour}.jpg") for colour in colours]
 

@@ -69,7 +69,7 @@ def test_corrected_minutes_give_the_same_papers_as_minutes_entered_correctly(vis
     assert corrected_papers == papers(in_db, 2)
 
 
-def test_removing_a_task_and_subject_from_the_text_keeps_them_and_reports_differences(visitor, in_db):
+def test_task_and_subject_deleted_from_the_minutes_are_kept_and_shown_as_differences(visitor, in_db):
     feng = rewrite(
         entered(visitor, RIGHT), RIGHT.replace("一、修建村道\n大家同意。由罗耀祥负责联系施工队，月底前完成。\n", "")
     )
@@ -92,6 +92,6 @@ def test_outsider_cannot_correct_a_task_from_text_that_is_marked_as_criticism(vi
 
 
 @pytest.mark.parametrize("addition", ["\n散会。", "\n三、批评与自我批评"])
-def test_typed_subject_and_unchanged_task_raise_no_difference(visitor, addition):
+def test_adding_text_to_the_minutes_does_not_flag_a_typed_subject_or_an_unchanged_task(visitor, addition):
     feng = entered(visitor, RIGHT).press("确定", "subjects", value="年底的几件事")
     assert rewrite(feng, RIGHT + addition).differences == []

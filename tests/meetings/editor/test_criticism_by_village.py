@@ -41,7 +41,7 @@ def test_village_user_can_read_criticism_they_wrote_only_until_the_record_is_fin
     assert (reads(visitor("feng")), reads(liang.visitor)) == (True, False)
 
 
-def test_village_writer_can_finish_a_life_meeting(by_village, visitor, in_db):
+def test_village_user_can_finalise_the_life_meeting_record_that_they_wrote(by_village, visitor, in_db):
     liang = by_village(kind="组织生活会")
     assert (reads(visitor("ji")), reads(liang.visitor)) == (False, True)
     liang.visitor.post("/meetings/1/answers", question="year", value=in_db(lambda: loaded(1).day.year))
@@ -78,7 +78,7 @@ def test_village_writer_loses_access_when_somebody_else_adds_criticism(addition,
     assert not reads(liang.visitor)
 
 
-def test_being_named_recorder_or_editing_earlier_gives_no_access_to_criticism(visitor, in_db):
+def test_village_user_named_as_recorder_cannot_read_criticism_written_by_others(visitor, in_db):
     feng = begun(visitor, "租金迟了两个月才入账。")
     liang = Clerk(visitor("liang"), PAGE).press("保存", "items", **{"item1-text": "租金迟了三个月才入账。"})
     liang.choose("recorder", in_db(lambda: account("liang").name))

@@ -39,7 +39,7 @@ def sign(recorder, path=PAPER):
         ("讨论修路，赞成9票。", "/meetings/1/check", "draft"),
     ],
 )
-def test_legacy_form_values_count_as_answers(text, then, state, visitor, in_db):
+def test_values_from_the_legacy_start_form_are_treated_as_confirmed(text, then, state, visitor, in_db):
     feng = visitor("feng")
     values = in_db(lambda: {"units": unit("东一").id, "kinds": kinds_of("members_meeting")[0].id})
     feng.post("/meetings/new", status=303, **values, day="昨天", starts="19:30", ends="21:00", place="祠堂", text=text)

@@ -44,7 +44,7 @@ def test_转正_button_is_unfolded_only_if_the_roll_has_a_probationary_member(
     assert in_sight == ["党员大会决议", "接收预备党员", "预备党员转正"][: 3 if has_probationer else 2]
 
 
-def test_refused_vote_can_still_be_entered_from_its_row(visitor):
+def test_dismissed_vote_proposal_can_still_be_entered_in_the_record(visitor):
     feng = answered(begun(visitor, VOTE)).press("不记入")
     assert not feng.tree.find_class("vote")
     assert feng.press("记为党员大会决议", subject="修路").tree.find_class("entered")

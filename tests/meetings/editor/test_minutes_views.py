@@ -41,7 +41,7 @@ def test_agenda_item_autosaves_and_returns_its_new_version(feng, stored):
         assert stored(name)[0] == value
 
 
-def test_autosave_refreshes_hints_when_text_or_writer_changes_or_after_a_minute(visitor, feng, in_db):
+def test_autosave_of_an_agenda_item_refreshes_the_editor_hints(visitor, feng, in_db):
     def saved(person, **fields):
         person.client.environ_base["HTTP_HX_CURRENT_URL"] = MINUTES
         return person.fill_in(MINUTES, FIRST, htmx=True, status=200, **typed(**fields))
@@ -131,7 +131,7 @@ def test_changing_the_kind_to_life_meeting_marks_all_items_as_criticism(visitor,
     assert stored("is_criticism") == [True, True, True]
 
 
-def test_final_sibling_record_locks_the_shared_parts_of_a_joint_sitting(visitor, begin, in_db):
+def test_shared_parts_of_a_joint_meeting_are_locked_once_one_record_is_final(visitor, begin, in_db):
     begin("东一", "东二", headings=["修路"])
     with in_db:
         second = loaded(2)

@@ -31,7 +31,7 @@ def shown(person):
         ({"day": "2026-1-1", "kinds": None}, ">日期、类别还没有"),
     ],
 )
-def test_place_autosaves_but_date_and_kind_need_the_save_button(feng, typed, words):
+def test_meeting_place_is_autosaved_but_date_and_kind_are_not(feng, typed, words):
     before = shown(feng)
     answer = feng.fill_in(MINUTES, FACTS, htmx=True, status=200, place="祠堂", **typed)
     assert (words in answer, 'data-behaviour="draft-saved"' in answer) == (True, not typed)
@@ -40,7 +40,7 @@ def test_place_autosaves_but_date_and_kind_need_the_save_button(feng, typed, wor
     assert (after["place"], after["day"], after["kinds"]) == ("祠堂", before["day"], before["kinds"])
 
 
-def test_facts_can_be_corrected_and_a_new_kind_refreshes_the_roll(feng, in_db):
+def test_meeting_details_can_be_corrected_and_changing_the_kind_refreshes_the_roll(feng, in_db):
     assert feng.open(FACTS, 303).location == f"{MINUTES}#facts", "the former address"
     assert "会议还没有开" in feng.fill_in(MINUTES, FACTS, status=422, day=soon(2))
     assert "请选择会议类别" in feng.fill_in(MINUTES, FACTS, status=422, kinds=None)

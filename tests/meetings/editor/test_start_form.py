@@ -13,7 +13,7 @@ def when(clerk):
     return [clerk.value(name) for name in ("day", "starts", "ends")]
 
 
-def test_only_a_day_that_the_text_states_is_proposed():
+def test_meeting_date_is_proposed_only_if_the_minutes_state_it_clearly():
     for text, proposal in {
         "": "",
         "传达5月8日的通知。": "",
@@ -25,7 +25,7 @@ def test_only_a_day_that_the_text_states_is_proposed():
         assert proposed_day(text, None, date(2025, 12, 27)) == proposal, text
 
 
-def test_proposed_day_follows_the_text_until_one_is_chosen_or_typed(visitor, in_db):
+def test_proposed_meeting_date_follows_the_minutes_until_the_user_sets_a_date(visitor, in_db):
     feng = Clerk(visitor("feng"), "/meetings/new")
     assert (when(feng), feng.red_buttons) == (["", "", ""], ["开始记录"])
     assert when(feng.paste(f"时间：{ago(9)} 19:30-21:00")) == [str(ago(9)), "19:30", "21:00"]

@@ -115,7 +115,7 @@ def test_multi_day_meeting_is_dated_by_its_first_day():
         assert read_day(written) == Mended("2025-05-08", "表里写到2025-05-09，按第一天登记"), written
 
 
-def test_head_count_ignores_extra_words_and_an_unreadable_one_only_warns(take_in):
+def test_imported_head_count_ignores_extra_words_and_gets_a_warning_if_unreadable(take_in):
     assert [read_people(cell) for cell in ("5000", "约12人", "12.0", "共12名", "12人左右")] == [5000, 12, 12, 12, 12]
     for written in ("全体", "5001"):
         (row,) = staged_rows(take_in([*ASSEMBLY[:3], written, *ASSEMBLY[4:]]))
@@ -163,7 +163,7 @@ def ticks():
     return [(each.sitting.title, each.on_platform_at is not None, each.on_platform_by_name) for each in records()]
 
 
-def test_rollback_clears_only_the_platform_ticks_that_the_import_set(take_in):
+def test_import_rollback_clears_only_the_upper_platform_ticks_that_it_had_set(take_in):
     final("东一", ON, "party_lecture", title="由这一批勾选", state=MeetingState.DRAFT)
     final("东二", ON, "party_lecture", title="以前勾选", on_platform_at=now(), on_platform_by_name="文书")
     batch = take_in(ASSEMBLY, COMMITTEE, ["东二", *ASSEMBLY[1:]])
@@ -175,7 +175,7 @@ def test_rollback_clears_only_the_platform_ticks_that_the_import_set(take_in):
     assert ticks() == [("由这一批勾选", False, ""), ("以前勾选", True, "文书")]
 
 
-def test_rollback_keeps_a_platform_tick_renewed_by_hand(take_in):
+def test_import_rollback_keeps_an_upper_platform_tick_that_a_user_set_again(take_in):
     kept = final("东一", ON, "party_lecture", title="自己记的", source=Source.WORKBOOK)
     batch = confirmed(take_in(ASSEMBLY))
     kept.on_platform_at = now()

@@ -12,7 +12,7 @@ PAGE = "/duties/platform"
 DAY = date(2025, 5, 9)
 
 
-def test_unticked_records_are_listed_oldest_first_and_ticked_ones_newest_first(visitor, in_db):
+def test_upper_platform_page_shows_pending_records_oldest_first_and_others_newest_first(visitor, in_db):
     def listed(person, query=""):
         return "".join(re.findall(r'href="/meetings/(\d)"', person.open(PAGE + query).html))
 

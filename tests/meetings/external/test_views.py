@@ -47,7 +47,7 @@ def test_record_is_no_duplicate_if_kind_unit_or_day_differs_or_the_other_is_void
     visitor("feng").fill_in(path, **fields | {"present": "12"})
 
 
-def test_brief_record_is_entered_on_one_page_and_shows_what_it_counts_for(in_db, visitor, path, fields):
+def test_brief_record_is_entered_on_one_page_and_shows_which_duty_it_meets(in_db, visitor, path, fields):
     in_db(lambda: enable("东一", on=date(ON.year, 1, 1)))
     feng = visitor("feng")
     assert re.findall(r'briefs/new\?unit=\d+">(\w+)', feng.open("/meetings/briefs/new").html) == [
@@ -71,7 +71,7 @@ def test_brief_record_is_entered_on_one_page_and_shows_what_it_counts_for(in_db,
         visitor(login).open(answer.location, status)  # nobody knows which members were there
 
 
-def test_expected_count_defaults_to_the_roll_unless_typed(in_db, visitor, path, fields):
+def test_expected_attendance_of_a_brief_record_defaults_to_the_size_of_the_roll(in_db, visitor, path, fields):
     by_roll = in_db(lambda: expected_by_roll(unit("东一"), kinds_of("members_meeting"), ON))
     feng, fields["present"] = visitor("feng"), "1"
     del fields["expected"]

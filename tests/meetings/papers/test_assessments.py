@@ -9,7 +9,7 @@ def graded(name, grade, tallies=(0,) * 5):
     return dict(zip(TALLIES, tallies, strict=True), name=name, grade=grade)
 
 
-def test_assessment_papers_follow_the_roll_and_grade_no_probationary_member():
+def test_assessment_papers_list_members_in_roll_order_and_leave_probationers_ungraded():
     """Two members are called 样例甲, and 何某 has left the roll."""
     assessments = [graded("何某", ""), graded("样例甲", "优秀", range(5)), graded("样例丙", "", range(5, 10))]
     record = varied(assessments=[*assessments, graded("样例甲", "合格", (1, 0, 0, 0, 0))])

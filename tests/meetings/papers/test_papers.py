@@ -50,7 +50,7 @@ def test_lecture_in_a_members_meeting_gets_its_own_sheet_if_the_rule_is_enabled(
     assert len(record_papers(record)) == 1
 
 
-def test_the_page_shows_pasted_minutes_whole(context):
+def test_meeting_record_shows_pasted_minutes_including_their_header(context):
     meeting = ready("东一", observers="何站长")
     item = meeting.sitting.items[0]
     item.text = head = "东一经济社十一月党员大会记录\n地点：东一党群服务站\n温家兴主持，冯月好记录\n列席：何站长"
@@ -68,7 +68,7 @@ def test_documents_of_a_final_record_are_rendered_from_its_frozen_version(visito
     assert "东一党群服务站" in words_of(feng.client.get(f"/meetings/{key}/documents/record.docx").data)
 
 
-def test_documents_page_links_every_document_and_grade_exports_are_logged(visitor, hold, in_db):
+def test_documents_page_of_a_meeting_has_a_working_link_to_every_document(visitor, hold, in_db):
     address, feng = f"/meetings/{hold(with_votes_and_grades)}/documents", visitor("feng")
     page, documents = feng.open(address), []
     for link in dict.fromkeys(a["href"] for a in page.document.all("a") if a["href"].startswith(f"{address}/")):

@@ -204,7 +204,7 @@ def test_the_sign_in_sheet_has_the_roll_and_the_guests():
     )
 
 
-def test_upper_platform_text_is_complete_without_repetition():
+def test_text_for_the_upper_platform_contains_each_detail_of_the_meeting_once():
     record = awkward()
     record.content.update(votes=[], tasks=[])
     assert (
@@ -245,7 +245,7 @@ def test_upper_platform_text_is_complete_without_repetition():
     ]
 
 
-def test_platform_fields_omit_empty_values():
+def test_empty_fields_are_omitted_from_the_text_for_the_upper_platform():
     assert (
         " ".join(platform_fields(varied(**BRIEF, ends_at=None, figures={"expected": None, "present": 0})))
         == "会议类型 会议名称 开始时间 地点 主持人 记录人 实到人数 列席人员"

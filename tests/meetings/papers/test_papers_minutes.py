@@ -40,7 +40,7 @@ def test_page_is_a4_with_the_standard_margins(minutes):
     assert [round(length.mm) for length in lengths] == [210, 297, 37, 35, 28, 26]
 
 
-def test_title_headings_text_and_names_have_their_fonts_and_indents(minutes):
+def test_meeting_summary_in_word_uses_the_standard_fonts_and_indents(minutes):
     """§7.3.1, §7.3.3, §10.3. Indents are of the paragraph and of its first line."""
     for words, fonts, indents in (
         ("样例党员大会纪要", [("方正小标宋简体", 22)], [0, 0]),
@@ -79,5 +79,5 @@ def test_unsealed_paper_indents_the_date_two_characters_more_than_the_author():
         "缺席：李四（住院）",
     ],
 )
-def test_earlier_layouts_strip_only_the_header_of_pasted_minutes(head, line):
+def test_legacy_record_layouts_remove_only_the_header_from_pasted_minutes(head, line):
     assert [block.text for block in without_head(blocks_of(head + line), "温家兴\n冯月好")] == [line]

@@ -54,7 +54,7 @@ def test_each_election_and_each_vote_on_a_person_has_its_ballot():
         ("甲乙丙丁戊己庚", "选举", "选　　票", 1),
     ],
 )
-def test_title_and_copies_per_sheet_of_a_typed_ballot_depend_on_its_content(names, subject, title, copies):
+def test_custom_ballot_gets_a_title_and_number_of_copies_that_suit_its_content(names, subject, title, copies):
     paper = typed_ballot("东一", date(2026, 7, 1), [*names], subject=subject, seats=None)
     assert (paper.title, paper.copies, subject in read(paper)) == (title, copies, True)
 
@@ -105,7 +105,7 @@ Signatures(roles=('监票人', '计票人'), has_seal=False)"""
     )
 
 
-def test_admission_resolution_and_request_use_the_committees_name_at_the_time(context):
+def test_admission_papers_use_the_name_that_the_committee_had_on_the_meeting_day(context):
     edit_unit(town(), name="改了名的党委", since=today(), basis="批复", drawn_from=town().version, by=account("lin"))
     record = awkward(**ADMITTED)
     assert (
@@ -130,7 +130,7 @@ Signed(author='样例镇样例村第一党支部委员会', day='年月日')"""
     )
 
 
-def test_resolution_and_request_papers_have_wording_for_each_probation_decision(context):
+def test_each_probation_decision_has_its_own_wording_in_the_resolution_and_request(context):
     record = varied(vote={"person_name": "麦某"})
     for key, decision, title, enclosure in (
         (CONFIRMATION, "同意麦某同志转为中共正式党员，", "关于麦某同志转为中共正式党员的请示", "转正申请"),

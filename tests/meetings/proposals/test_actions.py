@@ -80,7 +80,7 @@ def test_proposal_answers_stored_by_earlier_releases_still_apply(meeting):
         db.session.delete(answer)
 
 
-def test_refused_proposal_stays_hidden_while_its_text_is_unchanged(meeting):
+def test_dismissed_task_proposal_stays_hidden_while_its_text_is_unchanged(meeting):
     proposals = written(TASK * 2)
     assert list(proposals.mentions) == [stored_key(f"task\n{TASK[:-1]}{number}") for number in ("", "\n1")]
     proposals.refuse(key := proposals.open[0].key)
@@ -100,7 +100,7 @@ def test_proposal_that_cannot_be_entered_completely_is_refused(meeting):
         assert words in field_refusal(taken, text)
 
 
-def test_committee_minutes_propose_tasks_for_any_member_but_no_election(start):
+def test_tasks_are_proposed_from_committee_minutes_but_elections_are_not(start):
     start("东一", kinds=("committee_meeting",), headings=[MINUTES])
     text = "何炳坤、温家兴都到了。冯月好记录。由何炳坤负责。选举委员，罗耀祥3票。"
     assert shown(text) == ["任务|何炳坤|没有读出期限，请记入后补填"]
@@ -150,7 +150,7 @@ def test_task_is_not_proposed_if_its_owner_already_has_a_similar_task(meeting, t
     assert bool(shown(TASK)) is not is_same
 
 
-def test_speeches_bare_titles_and_criticism_give_no_proposals(start):
+def test_no_task_is_proposed_from_speeches_bare_titles_or_criticism(start):
     meeting = start("东一", headings=[TASK, "修路", "由何炳坤负责"])
     _, speeches, item = meeting.sitting.items
     speeches.points, item.decision = TASK, "[粗]同意[/粗]。"

@@ -18,7 +18,7 @@ def write(person, text, **more):
     return list(dict.fromkeys(re.findall(r"/meetings/1/proposals/\w+", person.open(PAGE).html)))
 
 
-def test_early_full_membership_vote_needs_confirmation_before_it_is_saved(visitor, begin, in_db):
+def test_vote_on_full_membership_before_probation_ends_needs_confirmation(visitor, begin, in_db):
     begin("东一", headings=[MINUTES])
     in_db(still_on_probation)
     feng = visitor("feng")

@@ -32,7 +32,7 @@ def test_当选_contradicts_an_election_that_the_person_lost(text, winners, is_c
     assert contradictions(text, election(*winners)) == [text] * is_contradicted
 
 
-def test_text_naming_the_winners_of_two_ballots_gives_no_contradiction():
+def test_minutes_naming_the_winners_of_two_elections_contradict_neither_result():
     assert contradictions("甲某、乙某当选", election("甲某"), election("乙某")) == []
 
 
@@ -45,6 +45,6 @@ def test_text_naming_the_winners_of_two_ballots_gives_no_contradiction():
         ("大家通过了修路方案", ["大家通过了修路方案"]),
     ],
 )
-def test_text_saying_passed_contradicts_only_the_failed_vote_it_refers_to(text, sentences):
+def test_claim_that_a_vote_passed_is_flagged_only_if_it_refers_to_a_failed_vote(text, sentences):
     failed = Vote(subject="修路方案", in_favour=4, outcome=Outcome.FAILED)
     assert contradictions(text, failed, Vote(subject="慰问", in_favour=8, outcome=Outcome.PASSED)) == sentences

@@ -15,14 +15,14 @@ def stored(in_db):
         return votes, retention_of(loaded(1))
 
 
-def test_unrecognised_full_membership_vote_is_entered_with_one_press(visitor, in_db):
+def test_vote_of_unknown_kind_can_be_entered_as_a_full_membership_vote_in_one_click(visitor, in_db):
     in_db(lambda: probationer("刘新苗", "2024-09-01", short="东一"))
     feng = answered(begun(visitor, BY_STEPS.replace("麦小苗", "刘新苗"))).press("记为预备党员转正（刘新苗）")
     assert stored(in_db) == ([("voting.confirmation", "刘新苗", "刘新苗转为正式党员", 8)], "永久")
     assert "记为" not in "".join(feng.offers("voting"))
 
 
-def test_vote_kind_needing_more_details_opens_its_prefilled_form(visitor, in_db):
+def test_choosing_a_vote_kind_opens_a_prefilled_form_if_details_are_missing(visitor, in_db):
     feng = answered(begun(visitor, BY_STEPS)).press("记为接收预备党员", subject="发展张青")
     assert ("还没有记入：没有写明是谁" in feng.page, stored(in_db)) == (True, ([], "10年"))
     feng.press("保存表决", person_name="张青")

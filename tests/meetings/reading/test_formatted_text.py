@@ -19,7 +19,7 @@ def cells(text):
     return [[cell and cell.text for cell in row] for row in grid.rows]
 
 
-def test_paragraphs_bold_words_lists_and_tables_keep_their_form():
+def test_minutes_markup_is_parsed_into_paragraphs_bold_text_lists_and_tables():
     text = f"[粗]会议决定：[/粗]同意。\n1. 先修屋顶\n　• 换梁\n{TABLE}\n 完 "
     assert blocks_of(text) == [
         Text(runs("", "会议决定：", "同意。")),
@@ -80,7 +80,7 @@ def test_table_rows_split_at_tabs_and_short_rows_are_padded():
     ],
     ids=["joined", "torn apart by hand"],
 )
-def test_table_cells_merge_left_and_up_unless_that_would_hide_text(rows, spans):
+def test_table_cells_are_merged_with_their_neighbours_unless_text_would_be_hidden(rows, spans):
     (grid,) = blocks_of(f"[表格]\n{rows}\n[/表格]")
     assert " ".join(f"{cell.across}x{cell.down}" if cell else "-" for row in grid.rows for cell in row) == spans
 
@@ -92,5 +92,5 @@ def test_no_markup_is_left_in_a_table_cell():
     ]
 
 
-def test_without_marks_strips_all_markup():
+def test_all_markup_is_stripped_when_minutes_are_converted_to_plain_text():
     assert without_marks(f"[粗]合计[/粗]如下\n{TABLE}") == "合计如下\n项目\t金额\n合计\t6168"

@@ -47,7 +47,7 @@ def test_chair_and_recorder_are_detected_in_the_example_minutes():
         ("13月2日，3.5万，1.5米，12月30日前", []),
     ],
 )
-def test_dates_are_parsed_with_their_times_and_default_to_the_past_without_a_year(text, days):
+def test_dates_in_minutes_are_parsed_and_assumed_to_be_past_if_the_year_is_missing(text, days):
     assert [(str(mark.day), mark.starts, mark.ends) for mark in marks.days_in(marks.sentences_in(text), HELD)] == days
 
 

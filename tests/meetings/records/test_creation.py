@@ -30,7 +30,7 @@ def correct(meeting, **facts):
     committed(meeting)
 
 
-def test_correcting_the_place_keeps_the_link_to_a_chair_who_has_a_namesake(context):
+def test_chair_with_a_namesake_stays_linked_when_the_meeting_place_is_corrected(context):
     chair, _ = (enrol("陈伟强", short="东一", birth=born) for born in ("1950-02", "1990-07-01"))
     meeting = started("东一")
     meeting.chair_id, meeting.chair_name = chair.id, chair.name
@@ -93,7 +93,7 @@ def test_branch_can_record_meetings_up_to_its_end_date(context):
     assert "后已经不在" in field_refusal(move_to_unit, started("东二", day=ago(1)), branch, by=None, at=now())
 
 
-def test_changing_the_year_moves_all_joint_records_and_keeps_their_numbers(context):
+def test_records_of_a_joint_meeting_keep_their_numbers_when_moved_to_another_year(context):
     meeting = started("东一", "东二")
     (sibling,) = sibling_records(meeting)
     sibling.number, earlier = 3, ago(400)

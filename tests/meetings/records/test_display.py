@@ -8,7 +8,7 @@ from xiqiao.meetings.records.snapshot import FORMATTED, UNEXCUSED
 from xiqiao.meetings.templates.filling import example_record
 
 
-def test_time_text_handles_an_end_on_the_next_day_or_none():
+def test_meeting_time_is_formatted_correctly_if_the_end_is_next_day_or_missing():
     late = {"starts_at": "2026-05-09T23:00", "ends_at": "2026-05-10T00:30"}
     assert varied(**late).time_text == "2026年5月9日（周六）23:00至5月10日00:30"
     assert varied(source="简录", ends_at=None).time_text == "2026年1月15日（周四）19:30起"
@@ -30,7 +30,7 @@ def test_heading_ends_at_the_first_comma_that_is_not_in_a_title_or_number():
     assert headings_in("一、会议时间:19:30") == []
 
 
-def test_first_formatted_layout_parses_markup():
+def test_markup_is_parsed_in_records_with_the_oldest_layout_that_supports_it():
     assert varied(layout=FORMATTED).blocks("[粗]好[/粗]")[0].text == "好"
 
 
@@ -65,7 +65,7 @@ def test_record_without_kinds_still_gets_one_sheet():
     assert varied(kinds=[]).sheet_kinds == [("", "样例样例")]
 
 
-def test_record_subjects_have_no_numbering_for_one_topic_and_no_duplicate_votes():
+def test_meeting_subjects_omit_duplicate_votes_and_a_single_subject_is_not_numbered():
     content = example_record("党课").content | {"tasks": []}
     item, vote = content["agenda"][0], content["votes"][0]
     assert Record(content | {"agenda": [item], "votes": []}).subjects == [item["title"]]
@@ -74,7 +74,7 @@ def test_record_subjects_have_no_numbering_for_one_topic_and_no_duplicate_votes(
     assert record.subjects == ["讨论何大转正", vote["subject"]]
 
 
-def test_a_member_with_only_a_grade_has_empty_tallies():
+def test_assessment_tallies_are_blank_for_a_member_who_has_only_a_grade():
     record = example_record("党课")
     record.content["assessments"][0] |= {"excellent": 0, "qualified": 0}
     assert (record.has_tallies, [row["basic"] for row in record.assessments]) == (True, ["", 0, 0, 0])

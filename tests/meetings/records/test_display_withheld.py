@@ -68,7 +68,7 @@ def test_outsider_sees_no_criticism_in_the_record_page_version_printout_or_word_
             assert [words for words in said if words in text] == (said if login in readers else []), (login, number)
 
 
-def test_draft_forms_hide_criticism_outcomes_and_dissent_from_the_village(visitor, in_db):
+def test_record_editor_hides_restricted_task_outcomes_and_dissent_from_the_village(visitor, in_db):
     later, voted = in_db(lambda: followed_up().id), in_db(lambda: voted_on().id)
     vote = in_db(lambda: loaded(voted).votes[0].id)
     liang, feng = visitor("liang"), visitor("feng")
@@ -90,7 +90,7 @@ def test_joint_sitting_hides_criticism_outcomes_from_other_branches(context, mon
     assert outcome_text(other.sitting.items[0].followed[0], other) == "已办结"
 
 
-def test_task_outcomes_are_withheld_in_old_versions_without_a_criticism_flag(context):
+def test_task_outcomes_are_withheld_in_old_versions_that_lack_the_criticism_flag(context):
     content = content_in(confirm(followed_up(is_criticism=False)))
     (task,) = content["agenda"][0]["followed"]
     del task["is_criticism"]
@@ -106,7 +106,7 @@ def test_task_outcomes_are_withheld_in_old_versions_without_a_criticism_flag(con
         ({"kinds": [{"key": "party_day", "name": ""}, {"key": "life_meeting", "name": ""}]}, [False, False, True]),
     ],
 )
-def test_without_criticism_hides_task_problems_vote_dissent_and_file_names(changes, hidden):
+def test_redacted_record_omits_task_problems_dissenting_opinions_and_file_names(changes, hidden):
     """The rows are of the first item, of the second, and of none."""
     rows = [
         {"item_id": key, "problem": "迟到", "dissent": "太贵", "name": "何某", "words": "检讨"} for key in (1, 2, None)

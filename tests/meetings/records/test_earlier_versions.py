@@ -57,7 +57,7 @@ def test_restricting_a_corrected_record_also_restricts_its_earlier_versions(visi
 
 
 @pytest.mark.parametrize(("action", "shown_on"), [("reopening", VERSIONS), ("void", RECORD)])
-def test_reason_field_warns_that_outsiders_read_it(visitor, action, shown_on):
+def test_form_warns_that_outsiders_can_read_the_reason_for_changing_a_final_record(visitor, action, shown_on):
     feng = sign(answered(begun(visitor, REMARK)).press("都没有")).visitor
     assert "上级也看得到，不写批评的话" in feng.open(f"{RECORD}/{action}")
     feng.fill_in(f"{RECORD}/{action}", reason="抄错了")
@@ -72,7 +72,7 @@ def test_deleted_criticism_stays_restricted_after_the_record_is_unrestricted(vis
 
 
 @pytest.mark.parametrize(("closed_text", "is_shown"), [("一句批评。", True), ("一句批评。先修屋顶。", False)])
-def test_outsiders_see_the_old_text_of_an_unrestricted_item_only_if_no_criticism_changed(
+def test_version_history_hides_old_text_from_outsiders_if_any_criticism_was_changed(
     visitor, in_db, closed_text, is_shown
 ):
     with in_db:

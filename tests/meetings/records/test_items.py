@@ -40,7 +40,7 @@ def test_consecutive_saves_by_one_person_are_logged_once(start, person):
     assert item.is_criticism
 
 
-def test_agenda_refuses_removing_a_used_item_or_adding_more_than_sixty(context):
+def test_agenda_item_in_use_cannot_be_removed_and_at_most_sixty_can_be_added(context):
     meeting = loaded(task_given("东一", headings=[*map(str, range(60))]).meeting_id)
     with_task, with_vote, written, empty, *_ = meeting.sitting.items
     meeting.votes.append(a_vote(item_id=with_vote.id))
@@ -53,7 +53,7 @@ def test_agenda_refuses_removing_a_used_item_or_adding_more_than_sixty(context):
     assert add_item(meeting, "其他", by=None, at=now()).position == 61
 
 
-def test_only_item_function_ignores_the_item_that_follows_up_tasks(start):
+def test_search_for_the_sole_agenda_item_ignores_the_follow_up_item(start):
     assert only_item(start("东二", headings=["修路", "学习"])) is None
     task_given("东一", day=ago(9))
     meeting = start("东一", headings=["学习"])

@@ -76,7 +76,7 @@ def test_roll_refresh_corrects_the_name_of_a_task_owner_outside_the_committee(co
     assert committed(meeting).tasks[0].owner_name == "镇里小陈、黄国泉、罗耀祥"
 
 
-def test_refresh_links_a_typed_name_once_the_register_is_corrected_to_match(context):
+def test_roll_refresh_links_a_typed_name_to_a_member_renamed_to_match_it(context):
     meeting = started()
     meeting.chair_id, meeting.chair_name = None, "黄国泉"
     give_task(meeting, None, Task(text="张榜", owner_name="黄国泉"))
@@ -85,7 +85,7 @@ def test_refresh_links_a_typed_name_once_the_register_is_corrected_to_match(cont
     assert [meeting.chair_id] == [owner.member_id for owner in meeting.tasks[0].owners] == [member("黄国泉").id]
 
 
-def test_pending_roll_changes_of_a_talk_list_only_renamed_participants(context):
+def test_roll_of_a_talk_is_outdated_only_if_a_participant_was_renamed(context):
     meeting = mark(started(kinds=("talk",)))
     for line in meeting.attendance:
         line.presence = line.presence if line.name == "黄国权" else None

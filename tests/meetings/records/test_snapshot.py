@@ -48,7 +48,7 @@ def findings():
     return {finding.subject: f"{finding.level}: {finding.sentence}" for finding in examine()}
 
 
-def test_doctor_verifies_every_version(context):
+def test_health_check_detects_a_tampered_version_of_a_meeting_record(context):
     finalised("东一")
     assert findings()["会议定稿"] == "good: 共 1 份，都与校验码一致。"
     on = "" if db.engine.dialect.name == "sqlite" else " ON meeting_version"
@@ -60,7 +60,7 @@ def test_doctor_verifies_every_version(context):
     assert re.match("bad: .*meeting_version_no_update", after["日志保护"])
 
 
-def test_version_differences_use_the_labels_of_the_page():
+def test_changes_between_record_versions_are_shown_with_readable_field_labels():
     old, new = (example_record("党课").content for _ in range(2))
     new |= {"ends_at": None, "checked": {"by": "何某", "at": "2026-01-20T10:00+08:00"}, "files": [], "observers": []}
     new["chair"]["name"], new["figures"]["present"], new["tasks"][0]["id"] = "何某", 3, 9
@@ -89,7 +89,7 @@ def test_version_differences_use_the_labels_of_the_page():
     } <= {(change.label, change.new) for change in changes}
 
 
-def test_differences_include_item_order_followed_up_tasks_and_captions():
+def test_comparison_of_record_versions_detects_changed_order_follow_ups_and_captions():
     old, new = json.loads(OF_0035), json.loads(OF_0035)
     new["agenda"].reverse()
     new["agenda"][0]["followed"].append({"text": "修门", "owner": "甲", "state": ""})
@@ -160,7 +160,7 @@ def test_a_record_that_was_frozen_at_schema_0035_opens_and_prints_as_it_was(visi
     assert "校验码相符" in feng.open("/meetings/1/versions")
 
 
-def test_differences_can_compare_a_thousand_slightly_changed_lines():
+def test_comparison_of_record_versions_handles_a_thousand_slightly_changed_lines():
     old, new = json.loads(OF_0035), json.loads(OF_0035)
     lines = [f"第{number:04}位同志发言，同意修缮方案" for number in range(1000)]
     old["agenda"][0]["text"] = "\n".join(["开会", *lines, "散会"])

@@ -20,7 +20,7 @@ def hit_kinds(who, words: str) -> list[str]:
     return [hit.kind for hit in found(who, words).rows]
 
 
-def test_the_index_follows_every_change_in_the_same_transaction(start, person):
+def test_search_index_is_updated_in_the_same_transaction_as_the_record(start, person):
     meeting = start("东一")
     (item,) = written(meeting, "修路", presenter="何某", points="太窄", decision="同意")
     who = person("feng")
@@ -63,7 +63,7 @@ def run(app, command: str):
     return answer
 
 
-def test_verify_reports_index_differences_and_rebuild_fixes_them(start, person, app, monkeypatch):
+def test_outdated_search_index_is_detected_and_fixed_by_the_rebuild_command(start, person, app, monkeypatch):
     monkeypatch.setattr("xiqiao.meetings.search.repair.BATCH", 1)
     start("东二", title="……", place="")
     meeting = start("东一")

@@ -19,7 +19,7 @@ def address(**query) -> str:
     return f"/search?{urlencode(query)}"
 
 
-def test_hit_shows_a_highlighted_escaped_excerpt_and_links_to_the_item(visitor, in_db):
+def test_search_hit_has_an_escaped_highlighted_excerpt_and_a_link_to_the_agenda_item(visitor, in_db):
     in_db(lambda: written(started("东一"), "审议<b>党费</b>收缴情况，ＡＥＤ已到位"))
     page = visitor("feng").open(address(words="党费 aed"))
     assert "审议&lt;b&gt;<mark>党费</mark>&lt;/b&gt;收缴情况，<mark>ＡＥＤ</mark>已到位" in page
@@ -36,7 +36,7 @@ def test_a_search_has_at_most_sixty_characters_and_eight_words(visitor):
         assert sentence in visitor("feng").open(address(words=longest + more), status=422)
 
 
-def test_record_list_filters_narrow_the_search_results(visitor, in_db):
+def test_meeting_search_results_can_be_filtered_by_year_and_state(visitor, in_db):
     with in_db:
         written(final("东一", date(2025, 5, 8)), "学习")
         written(final("西一", date(2024, 5, 8), state=MeetingState.VOID), "学习")

@@ -67,7 +67,7 @@ def three_records(context):
     written(final("东一", date(2025, 5, 8), title="丙会", state=MeetingState.VOID), "修路")
 
 
-def test_each_filter_word_may_match_the_text_unit_or_date(three_records, person):
+def test_each_search_word_may_match_the_text_unit_or_date_of_a_record(three_records, person):
     for words, keys in {
         "修路": "123",
         "修路 西一": "2",

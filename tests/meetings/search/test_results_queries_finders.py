@@ -114,7 +114,7 @@ def test_search_gives_only_one_hit_for_the_shared_text_of_a_joint_sitting(contex
 
 
 @pytest.mark.both_engines
-def test_search_by_date_matches_meeting_dates_in_any_year_and_titles(start, person):
+def test_search_for_a_date_finds_meetings_held_on_it_or_naming_it_in_the_title(start, person):
     days = {
         "甲会": date(2025, 3, 5),
         "乙会": date(2024, 3, 5),

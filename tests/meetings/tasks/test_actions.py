@@ -34,7 +34,7 @@ def given(in_db):
     return in_db(lambda: task_given("东一", owner="何炳坤", day=HELD, due=DUE).id)
 
 
-def test_task_form_links_owners_on_the_roll_and_reports_unmatched_names(visitor, in_db, begin):
+def test_task_owners_are_matched_to_the_roll_and_unknown_names_are_reported(visitor, in_db, begin):
     key = begin("东一", headings=["修路"])
     feng = visitor("feng")
     address = f"/meetings/{key}/tasks/new?item=1"
@@ -69,7 +69,7 @@ def test_lateness_is_counted_in_working_days_while_a_task_is_open(context):
         assert working_days_late(task, due + timedelta(days), known_days()) == late, days
 
 
-def test_the_owner_of_a_task_may_only_note_progress(visitor, given, in_db):
+def test_task_owner_can_add_progress_notes_but_cannot_change_the_task(visitor, given, in_db):
     hebo, feng = visitor("hebo"), visitor("feng")
     page = hebo.open(f"/tasks/{given}")
     assert f"/tasks/{given}/closing" not in page

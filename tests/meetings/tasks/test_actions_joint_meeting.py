@@ -44,13 +44,13 @@ def test_minutes_propose_a_task_for_a_cadre_of_another_branch(context):
     assert [fact.owners for fact in facts if isinstance(fact, TaskReading)] == [("陈立民",)]
 
 
-def test_next_joint_meeting_follows_up_only_joint_meeting_tasks(context):
+def test_joint_meeting_reviews_only_the_tasks_of_earlier_joint_meetings(context):
     task_given("樵东村", day=ago(100))
     task = task_given("樵东村", kinds=JOINT, day=ago(90))
     assert [each.id for each in started("樵东村", kinds=JOINT).sitting.items[0].followed] == [task.id]
 
 
-def test_guests_can_be_entered_in_the_editor_even_if_the_text_names_none(visitor, in_db, begin):
+def test_minutes_editor_accepts_observers_even_if_the_minutes_mention_none(visitor, in_db, begin):
     wen, key = visitor("wen"), begin("樵东村", kinds=JOINT)
     page = wen.open(f"/meetings/{key}/minutes")
     assert 'aria-label="列席"' in page

@@ -35,7 +35,7 @@ def found_wanting(is_criticism=False, has_item=True, **more):
     return committed(meeting)
 
 
-def test_rectification_row_flags_lateness_and_withholds_criticism_details(context):
+def test_rectification_list_marks_overdue_tasks_and_hides_the_text_of_criticism(context):
     meeting = found_wanting(is_criticism=True)
     for late, state in ((0, "未完成"), (1, "未完成（已过时限）")):
         meeting.tasks[0].due_on = ago(late)
@@ -99,7 +99,7 @@ def test_reassigning_a_criticism_task_is_offered_only_to_readers_of_the_criticis
     assert ["变更责任人" in visitor(login).open("/tasks/1") for login in ("feng", "liang")] == [True, False]
 
 
-def test_rectification_list_of_a_record_is_printed_and_withholds_only_criticism(visitor, hold):
+def test_printed_rectification_list_shows_problems_that_are_not_criticism(visitor, hold):
     address = f"/meetings/{hold(found_wanting)}/documents/rectification"
     liang = visitor("liang")
     assert "公开不及时" in liang.open("/tasks/1")

@@ -58,7 +58,7 @@ def test_recorder_can_link_a_task_to_a_matter(visitor, in_db):
     ]
 
 
-def test_task_keeps_its_target_after_a_stale_save_or_if_it_is_no_longer_offered(visitor, in_db, monkeypatch):
+def test_task_stays_linked_to_its_matter_even_if_the_form_no_longer_offers_that_matter(visitor, in_db, monkeypatch):
     feng, wen = visitor("feng"), visitor("wen")
     theirs = wen.open(PAGE)
     feng.fill_in(PAGE, TARGET, target="matter:7")

@@ -36,7 +36,7 @@ def record_words(visitor, key: int, query="", path="documents/record") -> str:
     return words_of(visitor("feng").client.get(f"/meetings/{key}/{path}.docx{query}").data)
 
 
-def test_starter_templates_work_unchanged(visitor):
+def test_starter_word_templates_can_be_filled_in_without_editing(visitor):
     for document, title in zip(DocumentKind, ("党课记录", "样例党课纪要", "签"), strict=True):
         answer = visitor("zhou").client.get(f"/meetings/templates/starters/{document.value}.docx")
         words = words_of(try_template(answer.data, "党课")).replace("\n", "")
@@ -54,7 +54,7 @@ def listed(values, path=""):
             yield from listed(rows[0], "  " + path)
 
 
-def test_template_fields_have_the_expected_values():
+def test_word_template_receives_the_expected_values_from_a_meeting_record():
     record = awkward(candidates=LOST, sentence="票数如下。", dissent=" 太贵\n\n　太急")
     record.kinds.append("党课")
     values = values_of(SheetSource(record, "党课"))
@@ -219,7 +219,7 @@ def of_two_kinds(hold, in_db):
     return key
 
 
-def test_a_record_of_two_kinds_offers_the_template_of_each(visitor, of_two_kinds):
+def test_record_of_two_meeting_kinds_offers_a_word_template_for_each_kind(visitor, of_two_kinds):
     page = visitor("feng").open(f"/meetings/{of_two_kinds}/documents")
     links = re.findall(r'/((?:record|minutes|sign-in).docx[^"]*)"[^>]*>([^<]+)', page.html)
     assert (
@@ -247,7 +247,7 @@ def test_final_record_can_still_use_the_template_of_a_deactivated_kind(visitor, 
 
 
 @pytest.mark.parametrize("name", ["text", "points", "decision"])
-def test_bold_words_keep_their_form_in_a_template(name):
+def test_bold_text_stays_bold_when_a_word_template_is_filled_in(name):
     record = example_record("党课")
     record.agenda[1].update({"text": "", "decision": "", name: "先[粗]修[/粗]路"})
     template = word("{% for 项 in 议程 %}{{ 项.内容 }}{{ 项.发言 }}{{ 项.决议 }}{% endfor %}")
@@ -255,7 +255,7 @@ def test_bold_words_keep_their_form_in_a_template(name):
     assert [(run.text[-1], run.bold) for run in runs[-3:]] == [("先", False), ("修", True), ("路", False)]
 
 
-def test_complete_table_markup_becomes_a_table_as_wide_as_its_container():
+def test_table_markup_becomes_a_word_table_as_wide_as_the_page_or_cell():
     lines = ["决议：[表格]", "\t金额", "路\t100", "[/表格]", "[表格]", "[/表格]", "[表格]", "没有结尾"]
     document = Document(io.BytesIO(word(*lines, rows=[["", ""]])))
     for line in ("[表格]", "甲｜乙", "[/表格]", "[表格]"):
@@ -271,7 +271,7 @@ def test_complete_table_markup_becomes_a_table_as_wide_as_its_container():
     assert [round(sum(column.width.mm for column in each.columns)) for each in (table, *cell.tables)] == [156, 72]
 
 
-def test_a_hostile_file_is_refused_in_the_form_and_nothing_is_kept(visitor, in_db):
+def test_unsafe_or_invalid_word_template_is_refused_and_not_stored(visitor, in_db):
     for content, said in (
         hostile()["macros"],
         (word("{{ 会议名 }}"), "是不是“会议名称”。"),
@@ -298,7 +298,7 @@ def test_final_record_keeps_its_template_until_reopened(visitor, hold, in_db):
     assert "新表样" not in record_words(visitor, key, "?form=plain")
 
 
-def test_templates_omit_criticism_for_outsiders_and_in_the_summary_paper(visitor, hold):
+def test_word_templates_omit_criticism_for_outsiders_and_in_the_summary_paper(visitor, hold):
     key = hold(criticised)
     loop = "表样：{% for 项 in 议程 %}{{ 项.发言 }}{{ 项.决议 }}{% endfor %}"
     for document in DocumentKind:
@@ -308,7 +308,7 @@ def test_templates_omit_criticism_for_outsiders_and_in_the_summary_paper(visitor
         assert ("表样：" in words, "先修屋顶" in words, "十二月动工" in words) == (True, reads, reads), (login, name)
 
 
-def test_lost_template_file_is_reported_and_the_plain_form_still_works(visitor, hold, in_db):
+def test_record_can_be_downloaded_in_the_plain_layout_if_its_word_template_is_lost(visitor, hold, in_db):
     key = hold(started, "东一")
     with in_db:
         path_of(template_added(is_used=True).file.digest).unlink()

@@ -81,7 +81,7 @@ def test_vote_of_people_outside_the_roll_requires_typed_head_counts(feng):
     assert "应到 30 人，实到 20 人，达到三分之二" in feng.open("/meetings/1")
 
 
-def test_result_preview_updates_with_the_figures_and_saves_nothing(feng, votes):
+def test_vote_preview_shows_the_result_of_the_typed_figures_without_saving(feng, votes):
     for decision, typed, kind, words in (
         ("resolution", {"in_favour": 5, "against": 4}, "good", "双方人数接近"),
         ("resolution", {"in_favour": 0, "against": 9}, "warn", "，未通过。"),

@@ -21,7 +21,7 @@ def test_vote_form_shows_the_fields_of_the_chosen_decision(feng):
         assert fields_of(feng.open(url(decision))).keys() ^ common == set(names.split()), decision
 
 
-def test_form_has_no_ballot_fields_if_the_rule_allows_no_ballot(feng, in_db):
+def test_vote_form_has_no_ballot_fields_if_the_rule_allows_no_secret_ballot(feng, in_db):
     lines = [line.replace("、无记名投票", "") for line in DECISIONS[0].first[0].value]
     in_db(lambda: set_rule(DECISIONS[0], lines, loaded(1).day))
     assert fields_of(feng.open(url())).keys().isdisjoint({"issued", "returned", "invalid", "scrutineer", "teller"})
@@ -48,7 +48,7 @@ def test_vote_form_does_not_offer_the_only_agenda_item_if_it_is_criticism(feng, 
     assert "上级也看得到这一句" in feng.open("/meetings/1/minutes")
 
 
-def test_vote_prefilled_from_the_text_names_its_missing_fields(feng, in_db):
+def test_vote_form_prefilled_from_the_minutes_asks_for_the_missing_voting_method(feng, in_db):
     in_db(lambda: setattr(loaded(1).sitting.items[0], "text", "赞成1票。"))
     assert "请选择表决方法。" in follow(feng, feng.open("/meetings/1/minutes"), "赞成 1，反对 0")
 
@@ -58,7 +58,7 @@ def test_confirmation_vote_asks_for_a_subject_if_no_probationer_is_on_the_roll(v
     assert "请写明表决的是什么" in visitor("wen").fill_in(url("confirmation"), status=422, in_favour=2)
 
 
-def test_htmx_vote_form_targets_itself_on_error_and_the_vote_list_on_success(feng):
+def test_htmx_response_replaces_the_vote_form_on_error_and_the_vote_list_on_success(feng):
     feng.client.environ_base["HTTP_HX_TARGET"] = "new-vote"
     for in_favour, status, target in ((1, 422, "#new-vote"), (9, 200, "#votes")):
         part = feng.post(url(), htmx=True, status=status, subject="修路", method="hands", in_favour=in_favour)

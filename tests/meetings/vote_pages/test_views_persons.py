@@ -15,7 +15,7 @@ def finalise():
     confirm(made_ready(loaded(1), absent=0))
 
 
-def test_confirmation_vote_preselects_the_sole_probationer_and_warns_if_early(visitor, feng, in_db, votes):
+def test_vote_on_full_membership_shows_a_warning_if_probation_has_not_ended(visitor, feng, in_db, votes):
     in_db(still_on_probation)
     address = url("confirmation")
     assert EARLY in feng.open(address)
@@ -47,7 +47,7 @@ def test_vote_form_gives_no_probation_warning_for_a_member_who_is_not_selectable
     assert "member_id" not in fields_of(feng.open(url("confirmation"))), "of two, nobody is chosen"
 
 
-def test_admission_vote_takes_one_person_and_links_to_the_enrolment_form(feng, in_db):
+def test_admission_vote_is_refused_if_it_names_more_than_one_person(feng, in_db):
     for both in ("王小明、陈美美", "王小明 陈美美", "王小明，陈美美"):
         assert "这里只写一个人" in take(feng, "admission", 422, person_name=both)
     take(feng, "admission", person_name="黄 示 例同志", introducers="李丽华", subject="", in_favour=9)
@@ -74,7 +74,7 @@ def test_a_new_committee_is_registered_on_one_page(feng, in_db):
     assert "支部委员会换届的先登记" not in feng.open("/meetings/1")
 
 
-def test_the_new_committee_elects_its_secretary(recorder_of, in_db):
+def test_election_of_a_secretary_links_to_a_prefilled_appointment_form(recorder_of, in_db):
     feng = recorder_of(kinds=("committee_meeting",))
     take(feng, "officers", subject="选举书记", seats=1, candidates="罗耀祥 3 0 0")
     in_db(finalise)

@@ -24,7 +24,7 @@ def saved(meeting, **tallies):
     return committed(meeting)
 
 
-def test_review_warns_of_missing_grades_and_too_many_excellent_grades(meeting):
+def test_member_review_warns_of_missing_grades_and_too_many_excellent_grades(meeting):
     """A8: 优秀 generally at most 1/3 of the full members, fractions of a person dropped."""
     rule_changed(EXCELLENT_SHARE, "1/2", today())
     assert list(review_doubts(meeting)) == ["民主评议还没有登记测评票数和评定等次。"]
@@ -40,7 +40,7 @@ def test_review_warns_of_missing_grades_and_too_many_excellent_grades(meeting):
     assert logged_facts("assessment.saved") == [("系统", 9), ("系统", 8)]
 
 
-def test_tallies_cannot_exceed_attendance_and_apply_only_to_full_members(meeting):
+def test_assessment_is_refused_for_a_probationer_or_with_more_ballots_than_attendees(meeting):
     line_of(meeting, "何炳坤").is_entitled = False  # 留党察看 takes the vote, not the grade
     assert "正式党员" in field_refusal(saved, meeting, 麦小苗={"basic": 1})
     assert field_refusal(saved, meeting, 何炳坤={"excellent": 1, "qualified": 2, "unqualified": 3, "invalid": 5}) == (

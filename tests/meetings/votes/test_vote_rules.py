@@ -20,7 +20,7 @@ RULE = """到会：实到会有表决权 ≥ 1/2 应到会有表决权
 方法：举手、无记名投票"""
 
 
-def test_each_decision_has_the_default_rule_of_its_cited_source():
+def test_default_voting_rules_match_the_regulations_that_they_cite():
     """See docs/rules.md#votes."""
     keys_by_rule = {
         "到会：实到会有表决权 ≥ 1/2 应到会有表决权；通过：赞成 > 1/2 应到会有表决权；线上：可以表决；方法：举手、无记名投票": "resolution",
@@ -89,7 +89,7 @@ def test_invalid_voting_rule_is_refused_with_advice(old, new, sentence):
         parse_rule(RULE.replace(old, new))
 
 
-def test_share_must_be_a_proper_fraction_and_is_spelled_out_up_to_tenths():
+def test_share_in_a_voting_rule_must_be_a_proper_fraction():
     assert ShareKind().parse(" ２/６") == "1/3"
     for text in ("0.3", "1/0", "0/3", "3/3"):
         with pytest.raises(ValueError, match="分数"):
@@ -97,7 +97,7 @@ def test_share_must_be_a_proper_fraction_and_is_spelled_out_up_to_tenths():
     assert [Threshold(Fraction(7, of), True).words for of in (7, 10, 11)] == ["全体", "十分之七", "7/11"]
 
 
-def test_rule_change_preview_refuses_invalid_text_and_shows_a_valid_rule(visitor):
+def test_preview_of_a_voting_rule_is_shown_only_if_its_text_is_valid(visitor):
     lin, path = visitor("lin"), "/rules/voting.resolution"
     page, typed = lin.open(f"{path}/change"), {"source": "镇党委会议", "reason": "从严", "valid_from": "2026-1-1"}
     assert "看不懂“散会”" in lin.submit(page, f"{path}/preview", status=422, value="散会", **typed)

@@ -35,7 +35,7 @@ def rules(draw):
 
 
 @given(rules())
-def test_voting_rule_survives_a_show_and_parse_round_trip(rule):
+def test_voting_rule_is_unchanged_after_being_formatted_and_parsed_again(rule):
     kind = VotingRuleKind()
     assert parse_rule(kind.show(rule.lines)) == rule
     assert kind.parse(kind.show(rule.lines)) == rule.lines
@@ -53,7 +53,7 @@ def test_any_text_parses_as_a_voting_rule_or_raises_a_readable_error(text):
 
 
 @given(thresholds(), st.integers(0, 2000))
-def test_a_threshold_is_exact_for_any_number(threshold, of):
+def test_vote_threshold_has_no_rounding_error_for_any_number_of_voters(threshold, of):
     needed = threshold.needed(of)
     for count in (needed - 1, needed, needed + 1):
         suffices = count > threshold.part * of if threshold.is_strict else count >= threshold.part * of

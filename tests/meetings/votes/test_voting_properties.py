@@ -41,7 +41,7 @@ def possible_votes(draw):
 
 
 @given(possible_votes())
-def test_possible_figures_are_not_refused(case):
+def test_consistent_vote_counts_are_never_refused(case):
     rule, figures = case
     for method in rule.methods:
         refuse_figures(rule, figures, method)

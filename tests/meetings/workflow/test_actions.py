@@ -104,7 +104,7 @@ def test_tasks_cannot_be_edited_in_a_final_record_or_reopened_in_a_void_one(cont
     assert "已经作废" in field_refusal(usual(reopen_task), task, "再办")
 
 
-def test_legacy_numbering_goes_by_unit_year_and_first_kind_and_fills_gaps(context):
+def test_legacy_record_numbers_are_counted_per_unit_and_year_and_meeting_kind(context):
     first, last = date(2025, 1, 1), date(2025, 12, 31)
     meetings = [
         final("东一", last, "members_meeting", "party_lecture"),
@@ -133,7 +133,7 @@ def test_reopened_and_void_records_keep_their_numbers(context):
     assert record_of(started("东一", day=on), reads_criticism=True).ordinal == ""
 
 
-def test_event_has_the_state_held_only_while_its_record_is_final(context):
+def test_event_is_marked_as_held_only_while_its_meeting_record_is_final(context):
     event = published("东一")
     meeting = made_ready(committed(start_record(outlined(), event=event)[0]))
     confirm(meeting)
@@ -177,7 +177,7 @@ def test_restoring_a_void_record_brings_back_its_state_and_tasks(context):
     assert loaded(later.id).sitting.items[0].followed == [kept], "tasks of a void record leave later agendas"
 
 
-def test_final_talk_keeps_only_its_participants_and_reopening_restores_the_roll(context):
+def test_finalising_the_record_of_a_talk_removes_non_participants_until_it_is_reopened(context):
     talk = ready("东一", kinds=("talk",))
     for line in talk.attendance[2:]:
         line.presence, line.absence, line.note = None, None, ""

@@ -57,7 +57,7 @@ def posts(in_db):
     return in_db(lambda: {(post.member.name, post.kind.label) for post in posts_held(unit("东一").id, today())})
 
 
-def test_check_flags_a_text_that_names_winners_of_an_invalid_election(election):
+def test_minutes_that_name_winners_of_an_invalid_election_get_a_warning(election):
     assert "再勾上“支部党员大会”" in election.page
     [difference] = election.press("登记纸质签字").differences
     assert "郭美玲、李丽华、温家兴当选" in difference
@@ -66,7 +66,7 @@ def test_check_flags_a_text_that_names_winners_of_an_invalid_election(election):
     assert "已定稿" in election.press("记录无误").press("登记纸质签字").press("登记签字并定稿").page
 
 
-def test_members_left_out_by_the_meeting_do_not_count_at_its_election(election, in_db):
+def test_members_left_out_of_an_election_do_not_count_toward_its_quorum(election, in_db):
     leave_out(election, "黄国权")
     leave_out(election, "潘秀珍")
     with in_db:
@@ -99,7 +99,7 @@ def test_leaving_a_member_out_of_the_quorum_requires_approval_by_the_meeting_day
     assert in_db(lambda: (loaded(1).left_out_ids, loaded(1).votes[0].entitled)) == (None, 8)
 
 
-def test_committee_record_is_refused_until_its_elected_secretary_is_on_the_roll(visitor, in_db):
+def test_committee_record_cannot_be_finalised_until_the_elected_secretary_is_on_its_roll(visitor, in_db):
     feng = first_meeting(visitor)
     assert "当选的郭美玲不在这次支委会的名册上" in feng.page
     with in_db, pytest.raises(RuleBroken, match="当选的郭美玲不在"):
@@ -118,7 +118,7 @@ def test_committee_record_is_refused_until_its_elected_secretary_is_on_the_roll(
     assert ("郭美玲", "书记") in posts(in_db)
 
 
-def test_committee_record_prompts_to_register_the_newly_elected_term(election, visitor):
+def test_committee_record_asks_the_user_to_register_the_newly_elected_committee(election, visitor):
     leave_out(election, "黄国权")
     feng = first_meeting(visitor)
     assert "2026年12月21日选出的新一届还没有登记" in feng.page

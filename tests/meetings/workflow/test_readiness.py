@@ -20,7 +20,7 @@ def missing(meeting):
     return " ".join(f"{section}:{sentence}" for sentence, section in finalising_errors(meeting))
 
 
-def test_each_missing_part_is_named_with_its_section(start):
+def test_readiness_check_names_each_missing_part_of_a_record_with_its_section(start):
     meeting = start("东二", headings=["修路", "学习"], place="")
     assert missing(meeting) == (
         "place:地点还没有确认。 chair:主持人还没有确认。 recorder:记录人还没有确认。 "
@@ -38,7 +38,7 @@ def test_brief_record_needs_attendance_figures_but_a_platform_record_does_not():
         assert (missing(elsewhere), pending_roll_changes(elsewhere)) == ("", [])
 
 
-def test_expected_members_need_an_attendance_mark_and_absentees_a_reason(context):
+def test_record_is_incomplete_if_an_attendance_mark_or_a_reason_for_absence_is_missing(context):
     meeting = mark(ready("东一", absent=0), absent=["冯月好", "关树根", "何炳坤", "周外来"])
     line_of(meeting, "冯月好").absence = AbsenceReason.DUTY
     line_of(meeting, "关树根").note = "住院"
@@ -77,7 +77,7 @@ def test_a_record_that_fulfils_no_duty_is_pointed_out(start, short, kind, words)
     assert words in told if words else not told
 
 
-def test_unmarked_items_of_a_life_meeting_get_a_criticism_hint(start):
+def test_life_meeting_record_warns_of_agenda_items_not_marked_as_criticism(start):
     meeting = mark(start("东一", headings=["开展批评与自我批评", "学习", "其他"]), absent=["关树根"])
     first, second, _ = meeting.sitting.items
     first.text, second.text = "李丽华说黄国权遇事推诿。", "学习上级文件。"
@@ -95,7 +95,7 @@ def test_an_absent_lecturer_or_recorder_is_pointed_out(start):
     assert {"授课人或汇报人何炳坤记为缺席，请核对。", "记录人冯月好记为缺席，请核对。"} <= set(hints(meeting))
 
 
-def test_hints_flag_an_absent_chair_low_attendance_and_a_wrong_vote_time(start):
+def test_draft_record_warns_of_an_absent_chair_or_low_attendance_or_a_wrong_vote_time(start):
     meeting = start("东一", kinds=("committee_meeting",), day=ago(40))
     line_of(meeting, "温家兴").presence = Presence.ABSENT
     meeting.votes.append(a_vote(minute=0))
@@ -110,13 +110,13 @@ def test_hints_flag_an_absent_chair_low_attendance_and_a_wrong_vote_time(start):
     assert late_entry_text(meeting) == ""
 
 
-def test_record_is_late_more_than_three_working_days_after_the_meeting(context):
+def test_meeting_record_becomes_overdue_after_three_working_days(context):
     tuesday = date(2026, 6, 2)
     assert [is_late(tuesday, date(2026, 6, day)) for day in (5, 7, 8)] == [False, False, True]
     assert not is_late(date(2026, 9, 30), date(2026, 10, 7)), "国庆节"
 
 
-def test_missing_parts_are_listed_once_with_links_to_their_fields(visitor, begin):
+def test_meeting_page_lists_each_missing_part_once_with_a_link_to_its_field(visitor, begin):
     begin("东一", day=ago(40))
     feng = visitor("feng")
     page = feng.open("/meetings/1")

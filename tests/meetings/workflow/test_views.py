@@ -36,7 +36,7 @@ def test_secretary_is_asked_to_confirm_if_the_chair_has_no_account(visitor, hold
     assert not in_db(lambda: can_chair_sign_in(Meeting(chair_name="外来的人")))
 
 
-def test_delegate_confirmation_is_refused_if_the_record_changed_meanwhile(visitor, hold, in_db):
+def test_confirming_on_behalf_of_the_chair_is_refused_if_the_record_changed_meanwhile(visitor, hold, in_db):
     hold(ready, "东一", chair="何炳坤")
     wen = visitor("wen")
     page = wen.open(CONFIRMATION)
@@ -77,7 +77,7 @@ def test_record_can_be_archived_reopened_voided_and_restored_from_its_page(visit
     assert in_db(state) is MeetingState.DRAFT
 
 
-def test_versions_page_verifies_digests_and_shows_the_differences(visitor, hold, in_db):
+def test_version_history_of_a_record_shows_hash_checks_and_changed_fields(visitor, hold, in_db):
     hold(finalised, "东一")
     with in_db:
         meeting = loaded(1)

@@ -161,7 +161,7 @@ YEAR-10-08|买灯||何某||未办结"""
     assert in_db(lambda: logged("access.")) == [BOOK_EXPORTED]
 
 
-def test_printed_yearbook_has_the_lists_followed_by_each_final_record(visitor, in_db):
+def test_printed_yearbook_contains_its_overview_tables_and_then_each_final_record(visitor, in_db):
     address, lin = f"/meetings/books/{in_db(branch_with_a_year)}", visitor("lin")
     assert "有 4 份会议记录，其中 3 份已定稿" in lin.open(f"{address}?year={YEAR}")
     page = lin.open(f"{address}/book?year={YEAR}")
@@ -179,7 +179,7 @@ def test_printed_yearbook_has_the_lists_followed_by_each_final_record(visitor, i
     assert in_db(lambda: logged("access.")) == [BOOK_EXPORTED] * 2
 
 
-def test_yearbook_marks_unregistered_data_and_is_refused_for_a_village(visitor, in_db):
+def test_yearbook_of_an_empty_branch_labels_missing_data_as_not_registered(visitor, in_db):
     with in_db:
         village = unit("樵东村")
         branch = create_unit(UnitKind.RESIDENTIAL_BRANCH, "新村支部", "新村", village, is_functional=True)

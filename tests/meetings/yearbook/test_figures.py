@@ -108,14 +108,14 @@ def test_village_figures_add_up_its_branches_and_its_own_records(in_db, visitor)
     ]
 
 
-def test_year_summary_notes_when_only_some_member_reviews_have_grades(context):
+def test_year_summary_says_how_many_units_entered_grades_if_some_did_not(context):
     figures = YearFigures(db.session.get_one(Unit, a_year()[0]), YEAR, today())
     assert "。民主评议党员2名" in year_paragraph(figures)
     figures.rows[-1].figures.meetings["member_review"] += 1
     assert "。已登记评议等次的1个党组织民主评议党员2名" in year_paragraph(figures)
 
 
-def test_life_meeting_counts_for_its_stated_year_and_other_kinds_by_date(context):
+def test_life_meeting_is_counted_in_its_stated_year_even_if_held_in_the_next(context):
     village_with("新一")
     meeting = final("新一", date(YEAR + 1, 2, 1), "life_meeting", "party_day")
     db.session.get_one(Sitting, meeting.sitting_id).year = YEAR

@@ -92,7 +92,7 @@ def test_building_a_yearbook_does_not_block_other_writers(visitor, in_db, monkey
     assert saves == [1, 1]
 
 
-def test_yearbook_explains_missing_duties_with_the_date_the_branch_was_enabled(visitor, in_db):
+def test_yearbook_shows_the_start_date_of_duties_if_they_began_late_in_that_year(visitor, in_db):
     with in_db:
         unit("东一").enabled_on = date(YEAR, 12, 27)
     feng = visitor("feng")
@@ -102,7 +102,7 @@ def test_yearbook_explains_missing_duties_with_the_date_the_branch_was_enabled(v
 
 
 @pytest.mark.both_engines
-def test_committee_meeting_without_a_quorum_is_named_but_not_counted(context):
+def test_yearbook_mentions_but_does_not_count_a_committee_meeting_without_a_quorum(context):
     for month, present in ((5, 1), (6, 2)):
         final("东一", date(YEAR, month, 8), "committee_meeting", expected=3, present=present)
     figures = YearFigures(unit("东一"), YEAR, today())
