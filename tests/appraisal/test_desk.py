@@ -98,7 +98,7 @@ class TestAJudge:
 
 
 @pytest.mark.both_engines
-def test_application_is_on_the_desk_of_the_level_that_must_act_next(in_db, visitor, desk_of):
+def test_application_is_shown_on_the_desk_of_whoever_must_act_next(in_db, visitor, desk_of):
     with in_db:
         round_ = opened()
         returned, _ = entered(round_, "东一", "东二", state=StationState.APPLIED)
@@ -121,7 +121,7 @@ def test_application_is_on_the_desk_of_the_level_that_must_act_next(in_db, visit
 class TestTheUnitOfAStation:
     """东一 (feng), and its village (wen); 西一 lies elsewhere (jie)."""
 
-    def test_unit_desk_invites_applications_until_one_is_submitted(self, in_db, desk_of):
+    def test_unit_desk_prompts_the_unit_to_apply_until_it_submits_an_application(self, in_db, desk_of):
         with in_db:  # one of the two places of 东一 takes part already
             round_ = opened()
             known = next(each for each in places_to_enter(round_) if each.unit.short_name == "东一")
@@ -147,7 +147,7 @@ class TestTheUnitOfAStation:
             assert ("星级正在公示" in desk_of("feng")) == is_open, day
             assert ("公示期满，待镇党委审定" in desk_of("lin")) != is_open, day
 
-    def test_amendment_of_another_station_does_not_extend_the_notice_on_the_desk(self, in_db, desk_of, set_day):
+    def test_desk_does_not_extend_the_notice_period_when_another_station_is_amended(self, in_db, desk_of, set_day):
         with in_db:
             round_, (*_, third) = announced()
             first_end = last_objection_day(round_.id)
@@ -236,7 +236,7 @@ def test_desk_runs_a_fixed_number_of_appraisal_queries_per_role(in_db, visitor, 
     assert reads == {"hebo": 0, "feng": 1, "wu": 2, "lin": 3, "judge-b": 3}
 
 
-def test_pending_sign_off_is_on_the_desks_of_confirmers_except_its_author(in_db, visitor, desk_of):
+def test_desk_asks_confirmers_other_than_the_author_to_confirm_a_sign_off(in_db, visitor, desk_of):
     in_db(lambda: prepare_sign_off(decided()[0], "纪要〔2026〕3号", today(), **office()))
     for login in ("wu", "chen"):
         page = desk_of(login)
@@ -252,7 +252,7 @@ def test_pending_sign_off_is_on_the_desks_of_confirmers_except_its_author(in_db,
 
 
 @pytest.mark.both_engines
-def test_pending_downgrade_is_on_the_desks_of_confirmers_except_its_author(in_db, desk_of):
+def test_desk_asks_confirmers_other_than_the_author_to_confirm_a_downgrade(in_db, desk_of):
     in_db(lambda: change(concluded()[1][0], ChangeKind.DOWNGRADE, star=4, reason="抽查不合格"))
     for login in ("wu", "chen"):
         page = desk_of(login)

@@ -54,7 +54,7 @@ def said(vetoes="", **more):
         ({"vetoes": "安全责任事故；\n弄虚作假。"}, ["安全责任事故；弄虚作假。"], ["。。"]),
     ],
 )
-def test_rules_text_describes_each_setting(rules, words, not_words):
+def test_description_of_the_appraisal_rules_reflects_each_setting(rules, words, not_words):
     text = said(**rules)
     assert [word for word in (*words, *not_words) if word in text] == words
 
@@ -63,7 +63,7 @@ def test_rules_text_omits_unused_quota_if_no_star_has_a_quota():
     assert "下一级" not in str(rule_sections(RoundRules(STARS[2:]), ""))
 
 
-def test_entry_text_describes_the_entry_with_its_unit():
+def test_mark_entry_is_displayed_with_its_unit_of_measure():
     for entry, measures, kind, words in (
         ("8,2", SURVEY, None, "满意 8、基本满意 2"),
         ("8,1", SURVEY, None, "满意 8、基本满意 1，访问 10 人"),

@@ -20,7 +20,7 @@ def test_unicode_line_separator_in_a_reason_does_not_break_the_result_workbook(l
     assert "创新" in lin.open("/stations/1/star")
 
 
-def test_impossible_numbers_are_refused(lin):
+def test_invalid_bonus_points_and_oversized_result_ids_are_refused(lin):
     lin.open(f"/rounds/1/results/{2**63}", status=404)
     for points in ("sNaN", "NaN", "Infinity", "0", "1e1", "0.001", "101"):
         lin.post(ADJUST, status=422, **BONUS | {"points": points})

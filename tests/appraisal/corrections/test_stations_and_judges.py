@@ -49,7 +49,7 @@ def paper(lin, name="signed-list", round_id=1):
     return words_of(lin.client.get(f"/rounds/{round_id}/{name}").data)
 
 
-def test_renamed_places_units_and_judges_are_updated_in_the_round_during_scoring(places, lin, visitor, in_db):
+def test_round_in_scoring_shows_the_new_names_of_places_units_and_judges(places, lin, visitor, in_db):
     edit_place(lin, in_db, places[0], name="新村服务站")
     edit_account(visitor, in_db, "judge-a", name="黄淑芬")
     lin.fill_in(f"/units/{in_db(lambda: unit('东一').id)}/edit", name="东壹经济社党支部")
@@ -70,14 +70,14 @@ def test_renaming_a_station_updates_the_visit_route_unless_the_route_was_edited(
     assert [re.search("..服务站", route)[0] for route in routes] == ["新村服务站", "东二服务站"]
 
 
-def test_renaming_a_station_to_a_duplicate_name_prefixes_both_with_their_villages(places, lin, in_db):
+def test_stations_renamed_to_the_same_name_are_prefixed_with_their_villages(places, lin, in_db):
     edit_place(lin, in_db, places[0], name="西一服务站")
     names = in_db(lambda: [loaded_station(key).name for key in (1, 2, 3)])
     assert names == ["樵东村西一服务站", "东二服务站", "樵西村西一服务站"]
 
 
 @pytest.mark.parametrize(("editor", "is_outdated"), [("lin", False), ("wen", True)])
-def test_renaming_a_station_after_scoring_recomputes_results_only_if_the_office_did_it(
+def test_results_are_recomputed_automatically_only_if_the_office_renames_the_station(
     places, closed, visitor, in_db, editor, is_outdated
 ):
     edit_place(visitor(editor), in_db, places[0], name="新村服务站")
@@ -102,7 +102,7 @@ def test_corrections_after_signing_change_the_star_overview_but_not_the_signed_p
     assert in_db(lambda: (loaded_station(1).name, loaded(1).judges[0].name)) == ("新村服务站", "黄淑芬")
 
 
-def test_renaming_after_the_first_signature_waits_for_the_office_to_accept_it(places, closed, lin, visitor, in_db):
+def test_new_station_name_must_be_accepted_by_the_office_after_the_first_signature(places, closed, lin, visitor, in_db):
     lin.fill_in(ROUND, SIGNING, minute="评审〔2026〕4号")
     edit_place(visitor("wen"), in_db, places[0], name="新村服务站")
     assert "核对无误" in visitor("wu").open(ROUND)
@@ -126,7 +126,7 @@ def test_access_to_a_station_changes_only_when_the_office_accepts_its_new_unit(p
     assert re.search("西一服务站的所属单位已由.*西一.*改为.*东一", entry)
 
 
-def test_moving_a_judge_to_another_unit_proposes_the_affected_recusals_again(places, lin, visitor, in_db):
+def test_recusals_are_proposed_again_when_a_judge_moves_to_another_unit(places, lin, visitor, in_db):
     edit_account(visitor, in_db, "judge-a", "西一")
     assert in_db(recusal_states) == {("评委a", 3): "proposed"}
     assert "1 项回避待您认定" in lin.open("/")

@@ -24,7 +24,7 @@ def points():
 @pytest.mark.parametrize(
     ("choice", "expected"), [("new", ["93.50", "85.50", "78.50"]), ("old", ["83.50", "85.50", "93.50"])]
 )
-def test_office_chooses_between_old_and_new_system_figures_when_closing(lin, in_db, choice, expected):
+def test_office_can_choose_old_or_new_system_figures_when_it_closes_scoring(lin, in_db, choice, expected):
     with in_db:
         correct_mark(loaded_station(2), indicator(loaded(1), "5"), "12", reason="纸质记录", drawn_from=1, **office())
     old_page = lin.open(ROUND)
@@ -38,14 +38,14 @@ def test_office_chooses_between_old_and_new_system_figures_when_closing(lin, in_
     assert len(in_db(lambda: logged("round.figures_kept"))) == (choice == "old")
 
 
-def test_closing_is_refused_if_figures_changed_after_the_page_was_shown(lin):
+def test_scoring_cannot_be_closed_if_system_figures_changed_after_the_page_was_loaded(lin):
     FIGURES["东一"] = (7, 12, ())
     page = lin.open(ROUND)
     FIGURES["东二"] = (7, 12, ())
     assert "又有变动，请看过再办" in lin.submit(page, ADVANCE, status=409)
 
 
-def test_closing_needs_no_choice_of_figures_if_only_their_source_records_changed(lin):
+def test_office_is_not_asked_about_system_figures_if_only_their_sources_changed(lin):
     FIGURES["东一"] = (6, 12, ("三月党员大会",))
     assert "figures" not in lin.open(ROUND).form(ADVANCE)["fields"]
 

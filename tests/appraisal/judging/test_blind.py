@@ -211,7 +211,7 @@ def test_no_response_reveals_the_marks_or_progress_of_other_judges(crawls, login
     assert found == {login: [LEAK] for login in logins}
 
 
-def test_blindness_crawl_opens_the_expected_pages_for_each_user(crawls, logins):
+def test_crawler_that_looks_for_leaked_marks_reaches_the_expected_pages(crawls, logins):
     """A crawl of refusals alone would prove nothing."""
     opened = {login: {path for path, (status, _, _) in crawls(login).items() if status == 200} for login in logins}
     keys = crawls.keys

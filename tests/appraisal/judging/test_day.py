@@ -59,7 +59,7 @@ def send_sheet(judge, seen=SEEN):
     return judge.post("/sheets/day/1/submission", token=token(judge), seen=json.dumps(seen))
 
 
-def test_an_invalid_first_mark_is_refused_as_json(visitor, in_db):
+def test_invalid_mark_gets_a_json_error_and_does_not_create_a_score_sheet(visitor, in_db):
     judge = visitor(A)
     answer = judge.post("/sheets/1/marks/3", entry="20", reason="长" * 301, token=token(judge))
     assert answer.status == 422
@@ -84,7 +84,7 @@ def test_day_page_lists_all_stations_and_each_indicator_once(visitor):
     assert {"done": 0, "token": token(judge)}.items() <= told(page, 1).items(), "before the sheet is begun"
 
 
-def test_day_page_lists_stations_in_visit_order_and_names_the_round_if_ambiguous(context):
+def test_day_page_of_a_judge_lists_stations_in_the_order_of_the_visits(context):
     scoring("东一", title="另一轮")
     round_, (first, second, third) = at_hand(1, [1, 2, 3])
     filled(round_, second, A, {})
@@ -146,7 +146,7 @@ class TestHandingIn:
             db.session.get(ScoreSheet, 1).submitted_at -= timedelta(days=1)
         assert not told(judge.open("/sheets/day"), 1)["mends"]
 
-    def test_submission_conflicts_if_another_phone_changed_a_mark(self, judge):
+    def test_sheet_submission_is_refused_if_a_mark_was_changed_on_another_phone(self, judge):
         send(judge, "2", "B", drawn=1)
         answer = send_sheet(judge)
         assert answer.status == 409
@@ -160,13 +160,13 @@ class TestHandingIn:
         judge.submit(page, path, status=422)
         judge.fill_in(path)
 
-    def test_submission_is_refused_with_invalid_versions_or_after_scoring_closed(self, judge, in_db):
+    def test_sheet_submission_is_refused_if_malformed_or_sent_after_scoring_has_closed(self, judge, in_db):
         for seen in ("{", '{"1": 1e999}'):
             judge.post("/sheets/day/1/submission", token=token(judge), seen=seen, status=409)
         in_db(close)
         assert send_sheet(judge, {}).response.json["closed"]
 
-    def test_submission_can_be_withdrawn_the_same_day_and_gets_a_new_token(self, judge):
+    def test_judge_can_withdraw_a_submitted_sheet_on_the_same_day(self, judge):
         send_sheet(judge)
         path = "/sheets/day/1/withdrawal"
         judge.post(path, token="0", status=422)

@@ -50,7 +50,7 @@ def test_imported_mark_based_on_an_older_version_is_reported_as_outdated(judge):
     assert "已保存" not in answer
 
 
-def test_lines_that_were_edited_or_forged_are_refused_one_by_one(app, judge):
+def test_invalid_lines_of_a_marks_file_are_refused_and_the_others_are_saved(app, judge):
     wrong = [
         line(judge, 3, "31"),
         line(judge, 3, "20", token="0" * 30),

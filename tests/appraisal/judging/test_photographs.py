@@ -61,7 +61,7 @@ class TestAPhotograph:
         scoring()
         return begun()
 
-    def test_repeated_upload_is_idempotent_even_after_submission(self, sheet):
+    def test_uploading_the_same_photograph_again_creates_no_duplicate(self, sheet):
         first = added(sheet)
         assert photographs_at(1) == [], "only those of handed-in sheets"
         assert added(handed_in()) is first
@@ -102,7 +102,7 @@ class TestThePage:
         in_db(lambda: (scoring(), begun(A), begun(B)))
         return visitor(A)
 
-    def test_page_accepts_several_photographs_and_names_an_invalid_file(self, judge):
+    def test_photograph_upload_saves_valid_files_and_reports_the_invalid_one(self, judge):
         judge.fill_in(PAGE, photograph=uploads(b"text", photograph("red"), photograph("blue"), photograph("red")))
         page = judge.open(PAGE)
         assert "IMG_0.jpg：这里只收照片" in page

@@ -55,7 +55,7 @@ class TestTheSheet:
         assert "统一核查项还没有录入" in page
         assert "m5-drawn" not in page.form(path)["fields"]
 
-    def test_plain_form_saves_all_marks_of_the_sheet(self, app, sheet_page):
+    def test_score_sheet_can_be_saved_as_a_plain_html_form(self, app, sheet_page):
         judge, path, page = sheet_page
         assert "三会一课完成率：无数据，请按纸质资料评分。" in page
         given = fields({**FULL, "1": "1.5"}) | {"m1-reason": "门牌缺失"}
@@ -67,7 +67,7 @@ class TestTheSheet:
         judge.submit(again, path, **{"m1-reason": "门牌破损"}, status=303)
         assert "门牌破损" in judge.open(path), "the reason alone was changed"
 
-    def test_refused_form_saves_nothing_and_keeps_the_typed_values(self, app, sheet_page):
+    def test_invalid_score_sheet_is_not_saved_and_keeps_the_typed_values(self, app, sheet_page):
         judge, path, page = sheet_page
         answer = judge.submit(page, path, **fields({"3": "30.5", "2": "B"}), status=422)
         assert "满分 30 分" in answer
@@ -75,7 +75,7 @@ class TestTheSheet:
         assert answer.form(path)["fields"]["m2-entry"] == "B"
         assert saved(app) == {}
 
-    def test_stale_form_shows_both_values_and_saves_nothing(self, app, sheet_page):
+    def test_stale_score_sheet_is_refused_and_shows_the_typed_and_the_saved_mark(self, app, sheet_page):
         judge, path, page = sheet_page
         judge.fill_in(path, **fields({"3": "20"}))
         judge.submit(page, path, status=303)  # what was left as it was drawn overwrites nothing
@@ -86,7 +86,7 @@ class TestTheSheet:
         judge.submit(answer, path, status=303)  # in sight of both
         assert saved(app) == {"3": "25", "2": "A"}
 
-    def test_form_with_a_forged_token_is_refused_with_a_message(self, app, sheet_page):
+    def test_score_sheet_with_a_forged_token_is_refused_with_a_message(self, app, sheet_page):
         judge, path, page = sheet_page
         for token in ("", "0" * 30, "假"):
             answer = judge.submit(page, path, **fields({"3": "20"}), token=token, status=409)

@@ -35,7 +35,7 @@ def test_a_second_round_gives_the_same_stars_for_the_same_marks(lin, in_db):
         assert (loaded(3).rules, loaded(3).vetoes) == (loaded(1).rules, "弄虚作假")
 
 
-def test_rules_preview_reflects_the_form_values(lin, in_db):
+def test_preview_of_round_rules_reflects_the_values_in_the_form(lin, in_db):
     address, ticks = begin_page(lin, in_db)
     page = lin.open(address)
     assert ("安全事故：发生安全责任事故" in page, SAMPLE_VETO in page) == (True, False)

@@ -42,7 +42,7 @@ def table_sent(lin, *rows) -> str:
     return lin.post("/rounds/short", status=303, file=file_of(*rows)).location
 
 
-def test_begin_form_lists_missing_stations_and_judges_then_starts_scoring(lin, in_db, ticks):
+def test_new_round_cannot_begin_until_stations_and_enough_judges_are_selected(lin, in_db, ticks):
     place = table_sent(lin)
     assert place in lin.open("/rounds/short"), "whoever left the page finds the table again"
     page = lin.fill_in(place, status=422, places=None, judges=ticks["judges"][:2], title_4="门牌和党徽")
@@ -59,7 +59,7 @@ def test_begin_form_lists_missing_stations_and_judges_then_starts_scoring(lin, i
         assert (sorted(judge.letter for judge in loaded(1).judges), count_of(RubricDraft)) == (["A", "B", "C"], 0)
 
 
-def test_unclear_criteria_can_be_confirmed_and_points_scaled_to_100(lin, in_db, ticks):
+def test_new_round_can_begin_once_unclear_criteria_are_confirmed_and_points_are_scaled(lin, in_db, ticks):
     unclear = [2, "卫生", "安全卫生", "环境整洁", 20], [3, "卫生", "满意度", "随机访问5名群众。", 50]
     place = table_sent(lin, *TABLE[:3], *unclear)
     page = lin.open(place)
@@ -83,7 +83,7 @@ def test_guest_judge_is_added_with_a_unit_on_the_begin_form(lin, ticks, west):
     assert "何佩珊" in lin.open(lin.submit(page, place, **ticks).location)
 
 
-def test_changing_the_category_resets_the_star_cap_but_keeps_typed_rules(lin):
+def test_changing_the_category_of_a_new_round_keeps_typed_rules_but_resets_the_cap(lin):
     place = table_sent(lin)
     page = lin.fill_in(place, status=200, act="category", category="park", applies="y", threshold_5="93")
     fields = page.form(place)["fields"]
@@ -91,7 +91,7 @@ def test_changing_the_category_resets_the_star_cap_but_keeps_typed_rules(lin):
     assert "主题园区" in fields["title"]
 
 
-def test_begin_form_counts_stations_of_other_categories_and_offers_to_switch(lin, in_db):
+def test_new_round_form_offers_to_switch_to_another_category_that_has_stations(lin, in_db):
     with in_db:
         one(Place, name="东一服务站").kind = Category.CENTRE.place_kind
     place = table_sent(lin)
@@ -154,7 +154,7 @@ def test_a_round_with_applications_begins_without_stations(lin, in_db, ticks):
     assert in_db(lambda: (last_round().stage, last_round().is_short)) == (Stage.APPLYING, False)
 
 
-def test_new_station_can_be_registered_on_the_begin_form_and_is_selected(lin, in_db, west):
+def test_station_registered_while_creating_a_round_is_preselected(lin, in_db, west):
     place = table_sent(lin)
     assert "选所属单位" in lin.fill_in(place, status=422, act="place", place_name="青石驿站")
     for name in ("", "站" * 61):

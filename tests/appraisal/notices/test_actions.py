@@ -55,7 +55,7 @@ from xiqiao.core.display.formatting import day
 
 
 class TestTheNotice:
-    def test_notice_lists_only_stars_and_only_the_office_copy_has_the_digest(self, context):
+    def test_public_notice_shows_stars_but_neither_scores_nor_the_ledger_digest(self, context):
         round_, stations = announced()
         first, second, third = (f"{station.name}（{station.unit_name}）" for station in stations)
         until = published_notice_end(round_.id)
@@ -77,7 +77,7 @@ class TestTheNotice:
         ) in sheet
         assert "评审组组长（签字）" in sheet, "whoever led the panel signs it"
 
-    def test_notice_sorts_by_star_then_village_and_name(self, context):
+    def test_stations_in_the_notice_are_sorted_by_star_then_village_then_name(self, context):
         round_, stations = decided({"东一": ["5"] * 5, "东二": ["30"] * 5, "西一": ["6"] * 5})
         blocks = [block.text for block in star_blocks(decided_stars(round_))]
         first, second, third = (f"{station.name}（{station.unit_name}）" for station in stations)
@@ -109,7 +109,7 @@ def _words(round_, kind):
 
 
 class TestTheLedger:
-    def test_ledger_names_no_judge_and_downloads_of_papers_are_logged(self, in_db, visitor):
+    def test_downloaded_ledger_identifies_judges_only_by_letter(self, in_db, visitor):
         in_db(announced)
         inspector = visitor("ji")
         ledger = inspector.client.get("/rounds/1/results/1/round.jsonl").text
@@ -173,7 +173,7 @@ class TestTheWorkbook:
         lines = explained_star(loaded_station(third.id), [], may_read_all=False).lines
         assert [line.indicator.number for line in lines] == ["1", "3", "4", "5"], "what applies there"
 
-    def test_published_workbook_and_signing_sheet_ignore_a_later_title_change(self, in_db, visitor):
+    def test_published_result_files_do_not_change_when_the_round_is_renamed(self, in_db, visitor):
         in_db(concluded)
         in_db(lambda: setattr(loaded(1), "title", "改了名字的一轮"))
         for name, kind in (("summary.xlsx", PublicationKind.SUMMARY), ("sheet.docx", PublicationKind.SHEET)):
@@ -194,7 +194,7 @@ class TestTheWorkbook:
 
 
 class TestSheetsToSign:
-    def test_station_sheets_document_shows_the_submitted_marks_of_each_judge(self, in_db, visitor):
+    def test_printed_score_sheets_of_a_station_show_the_marks_of_each_judge(self, in_db, visitor):
         in_db(closed)
         printed = downloaded(visitor("zhou"), "/rounds/1/results/stations/1/sheets.docx")
         assert re.findall("评委：评委(.)", printed) == list("abcde")

@@ -51,7 +51,7 @@ class TestAnAmendment:
         conclude(round_)
         assert [label for label, _ in sign_offs_of(round_.id)] == ["定级", "更正公告", "公示"]
 
-    def test_amendment_needs_a_second_signer_and_unchanged_results(self, context):
+    def test_amendment_is_confirmed_only_by_a_second_person_and_if_results_are_unchanged(self, context):
         round_, (first,) = lowered()
         amendment = prepared(round_, first)
         with refused("两个人"):

@@ -65,7 +65,7 @@ class TestAnObjection:
         with refused("已经办结"):
             correct_objection(made, facts_about(made.station), "听错", drawn_from=2, **office())
 
-    def test_changing_an_answer_to_upheld_returns_the_sheets_to_the_judges(self, context):
+    def test_changing_an_objection_to_upheld_returns_the_sheets_to_the_judges(self, context):
         made = received("3")
         answered(made, ObjectionState.DISMISSED)
         answer_corrected(made, reply=made.reply)
@@ -112,7 +112,7 @@ class TestAnObjection:
         answered(objection, ObjectionState.DISMISSED)
         assert blockers(round_, later_day) == ["还没有登记镇党委会议纪要。"]
 
-    def test_withdrawing_a_malus_counts_as_the_correction_for_an_objection(self, context):
+    def test_upheld_objection_can_be_settled_by_withdrawing_a_malus(self, context):
         round_, (first, *_) = announced()
         taken_off = make_adjustment(first, **adjustment(), **office())
         objection = receive_objection(round_, facts_about(first), **office())

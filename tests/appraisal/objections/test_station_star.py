@@ -22,7 +22,7 @@ def test_station_staff_see_mean_marks_without_judge_names(visitor, notice_up):
     assert 'id="i3"' in page.html
 
 
-def test_remark_on_full_marks_is_not_listed_as_a_deduction_reason(context):
+def test_comment_on_a_perfect_mark_is_not_listed_as_a_reason_for_deduction(context):
     round_, (station, *_) = scoring("东一")
     first = indicator(round_, "1")
     for login, entry in zip(JUDGES, ("0", "1", "0"), strict=False):

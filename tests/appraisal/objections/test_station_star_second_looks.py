@@ -70,7 +70,7 @@ def test_dismissing_an_objection_restores_sheets_unless_another_objection_needs_
     assert submitted_after_dismissing(upheld(1)) == 5, "the earlier one has had its second look"
 
 
-def test_second_look_unlocks_one_indicator_and_shows_the_station_the_outcome(visitor, notice_up, in_db):
+def test_judges_can_change_only_the_disputed_indicator_during_a_second_look(visitor, notice_up, in_db):
     def look_again():
         upheld(1)
         with refused("只重看"):
@@ -95,7 +95,7 @@ def test_second_look_unlocks_one_indicator_and_shows_the_station_the_outcome(vis
     assert "的异议已答复" not in visitor("feng").open("/"), "but not those of another round"
 
 
-def test_second_look_without_a_change_is_reported_too(visitor, notice_up, in_db):
+def test_station_page_shows_that_a_second_look_left_the_mark_unchanged(visitor, notice_up, in_db):
     object_(visitor("feng"), 3)
     lin = visitor("lin")
     lin.fill_in(STAR, "/rounds/1/objections/1", outcome="upheld", reply="请重看")

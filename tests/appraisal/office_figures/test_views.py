@@ -42,7 +42,7 @@ def closed(lin, in_db):
     lin.fill_in(ROUND, ADVANCE)
 
 
-def test_paste_is_previewed_and_a_missing_figure_blocks_closing(lin, visitor, in_db):
+def test_pasted_office_figures_are_saved_only_after_a_preview(lin, visitor, in_db):
     begin(lin, in_db)
     in_db(hand_in)
     unchecked = lin.fill_in(GRID, status=200, pasted="东一\t85\n东二\t0\n南九\t70")
@@ -65,7 +65,7 @@ def test_paste_is_previewed_and_a_missing_figure_blocks_closing(lin, visitor, in
     assert ("阵地" in sheet, "季度考核" in sheet) == (True, False)
 
 
-def test_figure_grid_saves_nothing_if_a_cell_is_invalid_and_warns_if_stale(lin, visitor, in_db):
+def test_office_figures_are_not_saved_if_a_cell_is_invalid_or_stale(lin, visitor, in_db):
     begin(lin, in_db)
     old_page = lin.open(GRID)
     assert "最多 30 分" in lin.submit(old_page, GRID, status=422, **{"f1-1": "20", "f2-1": "31"})
@@ -89,7 +89,7 @@ def test_clerk_cannot_enter_figures_for_a_station_from_which_she_is_recused(lin,
     assert in_db(figures) == {(2, 1): 30, (3, 1): 18}
 
 
-def test_bonus_and_malus_are_capped_and_match_the_recount(lin, in_db, closed):
+def test_pasted_bonus_and_malus_count_only_up_to_their_caps(lin, in_db, closed):
     rows = "站点\t加分\t减分\n东一\t10\t\n东二\t\t-12"
     checked = lin.fill_in(GRID, status=200, pasted=rows, act="check")
     assert "请写明事由" in lin.submit(checked, GRID, status=422)
@@ -130,7 +130,7 @@ def test_station_sees_adjustment_reasons_except_those_marked_as_hidden(lin, visi
     assert "93" not in report, "no station's score"
 
 
-def test_assigning_roles_to_rubric_lines_sets_weights_and_the_bonus_cap(lin, in_db):
+def test_choosing_the_type_of_each_rubric_line_sets_the_weights_and_the_bonus_cap(lin, in_db):
     rows = (
         PARTS[0][:4],
         ["日常", "季度考核", "按平均分计", 30],
@@ -211,7 +211,7 @@ def test_a_paste_is_checked_again_if_a_colleague_entered_a_figure_meanwhile(lin,
     assert "替换 1 个原有的数" in lin.submit(checked, GRID, status=200)
 
 
-def test_changing_figures_after_signing_requires_a_minute_number(lin, in_db):
+def test_changing_figures_after_signing_requires_a_reference_to_meeting_minutes(lin, in_db):
     begin(lin, in_db, quota_5="1")
     paste(lin, DAILY)
     in_db(hand_in)
@@ -237,7 +237,7 @@ def test_pasted_columns_are_matched_to_rubric_headings_by_header(lin, in_db):
     assert in_db(figures) == {(1, 9): Decimal("16.86"), (1, 10): Decimal("8.93"), (1, 12): 2}
 
 
-def test_round_page_names_missing_office_figures_by_heading_and_title(lin, in_db):
+def test_round_page_identifies_missing_office_figures_by_heading_and_title(lin, in_db):
     daily = [["日常考核", title, "按平均分计入", 15, "统一核查"] for title in ("上半年", "下半年")]
     begin(lin, in_db, (PARTS[0], *daily, PARTS[2]), role_2="office", role_3="office")
     missing = "还没有录入（东一服务站、东二服务站、西一服务站）"
@@ -255,7 +255,7 @@ def test_paste_with_too_many_columns_is_refused_and_its_text_stays_in_the_form(l
     assert in_db(figures) == {(1, 1): 25}, "empty columns at the end do not count"
 
 
-def test_query_count_does_not_grow_with_the_number_of_saved_cells(lin, in_db, statements):
+def test_saving_more_office_figures_needs_no_additional_read_queries(lin, in_db, statements):
     def reads_for(cells):
         with statements() as seen:
             lin.fill_in(GRID, **cells)

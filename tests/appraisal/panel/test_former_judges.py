@@ -20,7 +20,7 @@ from xiqiao.appraisal.sign_offs.signed_lists import sign_list
 from xiqiao.core.clock import today
 
 
-def test_dismissed_judge_stays_in_the_grid_and_the_substitute_skips_scored_stations(lin, in_db):
+def test_substitute_judge_skips_stations_that_the_dismissed_judge_has_scored(lin, in_db):
     with in_db:
         round_, stations = scoring()
         submitted(round_, stations[0], "judge-b")

@@ -147,7 +147,7 @@ class TestThePage:
         page = visitor("judge-b").open(PANEL)
         assert [words for words in ("评委a", "名评委，回避", "添加评委") if words in page] == ["评委a"]
 
-    def test_panel_page_appoints_dismisses_and_reinstates_judges(self, lin, in_db):
+    def test_judges_can_be_appointed_dismissed_and_reinstated_on_the_panel_page(self, lin, in_db):
         in_db(opened)
         ticked = in_db(lambda: [str(judge_account(f"judge-{letter}").id) for letter in "gf"])
         page = lin.fill_in(f"{PANEL}/judges/new", status=422)
@@ -174,7 +174,7 @@ class TestThePage:
         assert in_db(lambda: [judge.background for judge in loaded(1).judges[-2:]]) == ["群众"] * 2
         assert visitor("ashen").open("/log").words.count("补位") == 3
 
-    def test_absence_can_be_noted_at_several_stations_and_removed_singly(self, visitor, in_db):
+    def test_absences_of_a_judge_can_be_added_together_and_removed_one_by_one(self, visitor, in_db):
         in_db(lambda: scoring("东一", "东二"))
         zhou, path = visitor("zhou"), f"{PANEL}/absences/new"
         zhou.fill_in(f"{path}?judge=2", path, status=422, reason="大雨")

@@ -49,7 +49,7 @@ DECISION = "/rounds/1/panel/recusals/1"
     ("own", "concerned"),
     [("/1/3/4/", [1, 2]), ("/1/8/", [3]), ("/1/6/", [4]), ("/1/", []), ("/1/2/", []), ("/1/33/", [])],
 )
-def test_tie_between_a_judge_and_a_unit_applies_to_all_stations_of_that_village(own, concerned):
+def test_judge_connected_to_a_unit_is_connected_to_all_stations_of_its_village(own, concerned):
     """机关党支部 and 两新组织党支部 stand in no village: they are right below the town."""
     stations = {1: "/1/3/4/", 2: "/1/3/5/", 3: "/1/8/9/", 4: "/1/6/", 5: "/1/"}
     relations = [Relation(own, "组织关系", RecusalKind.OWN_VILLAGE)]
@@ -65,7 +65,7 @@ def recusals():
 
 
 class TestRecusals:
-    def test_recusals_are_derived_from_the_branch_post_and_outreach_team_of_a_judge(self, context):
+    def test_recusals_are_proposed_where_a_judge_is_a_member_holds_a_post_or_does_outreach(self, context):
         round_ = opened()
         entered(round_, "东一", "西一", "樵园社区")
         judge = judge_of(round_, "judge-c")
@@ -156,7 +156,7 @@ class TestADeclaredRecusal:
         judge.fill_in(OWN, stations="1", kind="relative", reason="站长是表兄")
         return judge
 
-    def test_recusal_withdrawn_by_its_judge_blocks_closing_until_it_is_decided(self, judge, visitor, in_db):
+    def test_scoring_cannot_be_closed_until_a_withdrawn_recusal_is_decided(self, judge, visitor, in_db):
         other = visitor("judge-c")
         assert ["近亲属：站长是表兄" in reader.open(OWN) for reader in (judge, other)] == [True, False]
         other.post(f"{OWN}/1/withdrawal", status=403)

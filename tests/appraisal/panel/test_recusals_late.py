@@ -30,7 +30,7 @@ class TestARecusalAfterTheClose:
 
 
 class TestAnIndicatorThatDoesNotApply:
-    def test_indicator_declared_inapplicable_late_takes_effect_on_recomputation(self, context):
+    def test_indicator_excluded_after_scoring_changes_the_score_on_recomputation(self, context):
         round_, (first, *_) = decided()
         item = indicator(round_, "2")
         declare_inapplicable(first, item, "站点在二楼", minute=MINUTE, **office())
@@ -60,7 +60,7 @@ class TestAnIndicatorThatDoesNotApply:
                 action()
 
 
-def test_late_recusal_or_inapplicability_requires_a_minute_number(in_db, lin, visitor):
+def test_late_recusal_or_excluded_indicator_requires_a_reference_to_meeting_minutes(in_db, lin, visitor):
     in_db(closed)
     path = "/stations/1/inapplicable"
     assert "会议纪要编号" in lin.fill_in(path, reason="站点在二楼", status=422)

@@ -51,7 +51,7 @@ def teams_for(judge_count, villages, judges_each, excluded=()):
     return [plan.judges_at(station, excluded) for station in stations]
 
 
-def test_teams_are_fixed_groups_that_score_whole_villages_with_even_loads():
+def test_judges_are_divided_into_teams_evenly_without_splitting_a_village():
     first, second = {0, 2}, {1, 3}
     assert teams_for(4, "abab", 2) == [first, second, first, second]
     assert teams_for(4, "aaabcd", 2) == [first] * 3 + [second] * 3
@@ -60,7 +60,7 @@ def test_teams_are_fixed_groups_that_score_whole_villages_with_even_loads():
     assert teams_for(4, "aa", 2) == [{0, 1, 2, 3}] * 2, "a village is not split"
 
 
-def test_the_proposal_keeps_judges_away_from_their_own_village():
+def test_proposed_teams_keep_judges_away_from_their_own_village():
     assert teams_for(4, "ab", 2, excluded={(0, 0), (1, 0)}) == [{2, 3}, {0, 1}]
     assert teams_for(4, "ab", 2, excluded={(0, 0), (1, 0), (2, 0)}) == [{3}, {0, 1}], (
         "where it cannot, they stand aside"
@@ -172,7 +172,7 @@ class TestTheChoiceOfTeams:
     def villages(self, lin):
         return [name for name in lin.open(self.PAGE).form(self.CHOICE)["fields"] if name.startswith("village")]
 
-    def test_team_form_moves_judges_and_whole_villages(self, lin, in_db):
+    def test_judges_and_whole_villages_can_be_moved_between_teams(self, lin, in_db):
         assert "第 1 组 评委a、评委c、评委e 樵东村 2" in lin.open(self.PAGE).words
         east, west = self.villages(lin)
         assert "只有 2 名，至少要 3 名" in lin.fill_in(self.PAGE, self.CHOICE, status=422, judge_1="2")

@@ -44,7 +44,7 @@ class TestAPaperEnteredTwice:
         for figure in ("25", "20", "20"):
             assert copied(station, A, "zhou", {"3": figure}).sheet is None
 
-    def test_differently_worded_reasons_do_not_count_as_a_difference(self, station):
+    def test_paper_entries_match_even_if_their_reasons_are_worded_differently(self, station):
         copied(station, B, "zhou", {"1": "1"}, "门牌缺失，灯不亮")
         paper = copied(station, B, "lin", {"1": "1.0"})
         assert (paper.is_submitted, current_marks(paper.sheet.id)[1].reason) == (True, "门牌缺失")
@@ -63,7 +63,7 @@ class TestAnEntry:
             with refused(words):
                 copied(station, judge, "zhou")
 
-    def test_paper_sheet_is_not_pending_if_marked_online_or_its_station_withdrew(self, context):
+    def test_pending_paper_sheets_exclude_online_sheets_and_withdrawn_stations(self, context):
         round_, stations = scoring()
         begin_sheet(stations[0], judge_of(round_, A), at=now())
         for station in stations:
@@ -127,7 +127,7 @@ class TestTheNumber:
 
 
 class TestWhoTypedAPaper:
-    def test_typist_cannot_change_whether_her_sheet_counts_during_scoring(self, context):
+    def test_typist_cannot_reopen_or_exclude_a_sheet_that_she_typed_during_scoring(self, context):
         round_, (first, second, _) = scoring()
         copied(first, B, "lin")
         sheet = copied(first, B, "zhou").sheet

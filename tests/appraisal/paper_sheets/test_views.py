@@ -71,7 +71,7 @@ class TestPrinting:
 
 
 class TestTheNumber:
-    def test_code_search_redirects_to_the_sheet_or_reports_an_unknown_code(self, path, visitor):
+    def test_searching_for_a_sheet_code_opens_the_sheet_or_shows_an_error(self, path, visitor):
         clerk, index = visitor("zhou"), "/rounds/1/paper-sheets"
         assert clerk.open(f"{index}?code={path.rpartition('/')[2]}", status=303).location == path
         assert "没有这个编号的评分表" in clerk.open(f"{index}?code=1-2-3", status=422)
@@ -86,7 +86,7 @@ class TestTheNumber:
 
 
 class TestEntering:
-    def test_two_matching_entries_submit_the_sheet(self, path, visitor):
+    def test_paper_sheet_is_submitted_once_two_typists_enter_the_same_marks(self, path, visitor):
         zhou, lin = visitor("zhou"), visitor("lin")
         type_in(zhou, path, {}, status=409, number="2")
         type_in(zhou, path, {"3": "12.5"})
@@ -99,7 +99,7 @@ class TestEntering:
         assert "由纸质评分表录入" in own
         assert "，纸质表" in lin.open("/rounds/1/progress")
 
-    def test_incomplete_entry_is_refused_and_keeps_the_typed_values(self, path, visitor):
+    def test_incomplete_paper_entry_is_refused_and_keeps_the_typed_values(self, path, visitor):
         answer = type_in(visitor("zhou"), path, {"3": "", "1": "0.5"}, status=422)
         assert "没有录。纸上空着的" in answer
         assert "扣分要写明原因" in answer

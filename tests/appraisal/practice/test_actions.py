@@ -62,7 +62,7 @@ class TestASample:
         assert "只能改错字" in why_not_change_figures(round_)
 
 
-def test_disagreements_use_only_first_attempts_and_are_sorted_by_spread(round_):
+def test_disagreements_on_a_practice_sample_are_based_only_on_first_attempts(round_):
     sample = written(round_)
     tried(sample, "judge-a", {"2": "D"})
     tried(sample, "judge-b", {"1": "5", "3": "14"})

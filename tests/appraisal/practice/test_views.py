@@ -27,7 +27,7 @@ def samples(in_db):
 
 
 class TestTheJudge:
-    def test_sheet_list_links_judges_to_complete_samples_only(self, visitor):
+    def test_judges_are_offered_only_complete_practice_samples(self, visitor):
         chair = visitor(A)
         listed = chair.open("/sheets")
         assert SAMPLES in listed

@@ -56,7 +56,7 @@ def test_a_veto_voids_the_decided_star(in_db, visitor):
 
 
 @pytest.mark.parametrize("star", [4, 5])
-def test_new_decision_is_needed_if_the_computed_star_changed_or_was_tied(star):
+def test_star_must_be_decided_again_if_its_computed_value_changed_or_was_tied(star):
     old = Result(computed_star=4, is_undecided=star == 4)
     assert ResultChange(1, "东一服务站", old, Result(computed_star=star)).needs_new_decision
 
@@ -78,7 +78,7 @@ def test_recomputing_after_the_notice_needs_a_reason_and_a_new_star_decision(in_
     assert clerk.post(f"{place}/results/1/application").location == place, "where a computation waited"
 
 
-def test_notice_is_blocked_by_stars_over_the_cap_or_an_undecided_veto(context):
+def test_notice_is_blocked_if_too_many_stations_have_stars_or_a_veto_is_undecided(context):
     round_, (_, _, third) = decided(rules=replace(ONE_OF_FIVE, most=2))
     decide_star(third, 3, reason="进步明显", minute="纪要3号", **office())
     assert "评定了星级的有 3 个站点，超过上限 2 个。" in blockers(round_)
@@ -102,7 +102,7 @@ def test_deciding_a_star_other_than_the_computed_one_needs_a_reason(in_db, visit
     assert clerk.open(action).form(action)["fields"]["star"] == "4", "it opens with what was decided"
 
 
-def test_nothing_changes_after_the_final_decision(context):
+def test_round_cannot_be_changed_after_the_final_decision(context):
     round_, (first, *_) = concluded()
     assert "镇党委会议审定" in text_of(latest_publication(1, PublicationKind.NOTICE).file)
     objection = Objection(round=round_, station=first, state=ObjectionState.DISMISSED, version=1)

@@ -9,7 +9,7 @@ from xiqiao.appraisal.results.diagnostics import disagreements, leave_one_out, l
 from xiqiao.appraisal.results.ledger import outcomes_of
 
 
-def test_disagreements_are_totals_far_from_the_median_of_at_least_three_judges():
+def test_total_far_from_the_median_of_three_or_more_judges_is_a_disagreement():
     totals = {"S1": judged([70, 80, 95]), "S2": judged([10, 90]), "S3": judged([75, 80, 85])}
     assert [*map(astuple, disagreements(totals, Fraction(5)))] == [("S1", "C", 95, 80, 15), ("S1", "A", 70, 80, 10)]
 
@@ -34,7 +34,7 @@ def counted_again(case):
     return changed_stars
 
 
-def test_leave_one_out_matches_a_full_recount():
+def test_stars_computed_without_one_judge_match_a_full_recount():
     changed = 0
     for seed in range(40):
         case = random_case(seed)

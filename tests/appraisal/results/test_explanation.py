@@ -58,7 +58,7 @@ TIED = "名额边缘并列，由评审会决定"
         ([95, 94, 94], star_rules(1, 1, 1), [FULL, TIED, "至少评上"]),
     ],
 )
-def test_each_star_is_explained(scores, rules, outcomes):
+def test_explanation_gives_the_outcome_for_each_star_level(scores, rules, outcomes):
     assert [line.outcome for line in told(scores, rules).stars] == outcomes
 
 
@@ -86,12 +86,12 @@ def test_explanation_invents_no_cause_for_a_result_in_the_old_format():
     assert [line.outcome for line in page.stars] == ["分数达到，但没有入围", "评上", "达到"]
 
 
-def test_next_star_text_names_the_missing_points_or_the_full_quota():
+def test_hint_about_the_next_star_gives_the_missing_points_or_says_the_quota_is_full():
     assert told([95, 65], star_rules(basis=Basis.THRESHOLD, most=1)).next_star == "距三星差 5.00 分"
     assert told([95, 90], star_rules(1, 1, 1)).next_star == f"五星{FULL}"
 
 
-def test_explanation_marks_totals_as_not_counted_with_too_few_judges():
+def test_explanation_shows_totals_as_not_counted_if_there_are_too_few_judges():
     page = explained([station("0", 90, 91)], PLAIN)
     assert [judge.use for judge in page.judges] == ["评委不足，没有计入"] * 2
     assert page.how == "评委不足：有 2 名评委的评分，至少要 3 名"
@@ -101,11 +101,11 @@ def test_explanation_marks_totals_as_not_counted_with_too_few_judges():
     ("value", "words"),
     [("195/2", "97.50"), ("1331/16", "83.1875"), ("265/3", "约 88.33"), ("90", "90.00")],
 )
-def test_exact_text_marks_rounded_figures_as_approximate(value, words):
+def test_rounded_figures_in_an_explanation_are_shown_as_approximate(value, words):
     assert exact_text(Fraction(value)) == words
 
 
-def test_compared_figures_are_read_from_results_in_the_old_format():
+def test_tie_breaking_figures_can_be_read_from_results_in_the_old_format():
     """They hold one figure for each step of the chain."""
     assert compared_in({"compared": ["89.60", None]}) == [(1, "89.60"), (2, None)]
 

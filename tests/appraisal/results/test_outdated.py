@@ -91,7 +91,7 @@ def test_changes_in_one_round_do_not_outdate_another(in_db, lin):
         lin.open(path, status=404)
 
 
-def test_pages_flag_outdated_results_and_offer_the_office_a_recomputation(in_db, lin, visitor):
+def test_outdated_results_are_flagged_and_only_the_office_is_offered_a_recomputation(in_db, lin, visitor):
     paths = ("/rounds/1/results", "/rounds/1/results/1", "/rounds/1", "/stations/1/star", "/rounds/1/review/stars/1")
     in_db(decided)
     ji = visitor("ji")
@@ -109,7 +109,7 @@ def test_round_page_mentions_an_amendment_if_results_become_outdated_during_the_
     assert "星级有变化的，要发布更正公告。" in lin.open("/rounds/1")
 
 
-def test_papers_to_sign_are_refused_while_results_are_outdated(in_db, lin):
+def test_result_papers_cannot_be_downloaded_while_results_are_outdated(in_db, lin):
     in_db(lambda: make_adjustment(announced()[1][0], **adjustment(), **office()))
     path = "/rounds/1/results"
     for name in ("sheet.docx", "summary.xlsx"):

@@ -94,7 +94,7 @@ class TestSendingBack:
         assert "评委住院" in last
 
 
-def test_missing_collected_marks_are_tracked_separately_for_namesake_stations(context):
+def test_missing_shared_marks_are_tracked_separately_for_stations_with_the_same_name(context):
     round_, (first, second, _) = scoring()
     first.name = second.name = "党群服务站"
     collect_mark(second, indicator(round_, "4"), "8,1", second_name="周小敏", **office())
@@ -127,7 +127,7 @@ def test_progress_grid_lists_fully_scored_stations_last(context):
     assert [row.station for row in grid_of(round_, progress_of(round_)).rows] == [second, first]
 
 
-def test_grid_cells_are_empty_for_judges_of_other_teams(context):
+def test_progress_grid_has_empty_cells_for_judges_of_other_teams(context):
     round_, (first, *_) = divided(Stage.SCORING)
     submitted(round_, first, next(judge.account.login for judge in round_.judges if not why_not_score(first, judge)))
     cells = grid_of(round_, progress_of(round_)).rows[0].cells

@@ -47,7 +47,7 @@ def test_clerk_can_enter_and_withdraw_a_bonus_through_the_forms(in_db, visitor):
     assert "第 3 次计算以后" in clerk.open("/stations/1/star"), "results that were outdated wait for the office"
 
 
-def test_bonus_line_enforces_its_step_and_maximum_per_station(context):
+def test_bonus_is_refused_if_it_exceeds_the_maximum_or_does_not_fit_the_step_size(context):
     round_, (first, other, _) = closed(rubric=rubric_made(*LINES, *ADJUSTMENT_KINDS, name="有加分项的考评表"))
 
     def give(points, station=first, kind=AdjustmentKind.BONUS, number="6"):

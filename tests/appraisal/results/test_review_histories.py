@@ -52,7 +52,7 @@ def conclude(history):
             act(history)
 
 
-def test_random_review_histories_give_consistent_results_and_can_be_concluded(context, request, monkeypatch):
+def test_results_stay_consistent_after_random_sequences_of_review_actions(context, request, monkeypatch):
     """Hundreds of histories with `--soak`."""
     for module, writes in (
         (result_papers, "word_of"),

@@ -33,7 +33,7 @@ def voted(round_, votes):
 
 
 class TestEqualStations:
-    def test_tie_at_the_quota_edge_blocks_the_notice_until_the_meeting_votes(self, context):
+    def test_tie_for_the_last_place_in_a_quota_blocks_the_notice_until_a_vote_is_held(self, context):
         round_, (first, second, _) = closed(EQUAL, rules=ONE_OF_FIVE)
         assert offered(round_) == [(["东一服务站", "东二服务站"], True)]
         with refused("先由评审会表决"):

@@ -22,7 +22,7 @@ def test_total_is_the_weighted_sum_rescaled_to_the_applicable_indicators():
     assert total_of(items, marks, frozenset({"3"})) == Fraction(vector["indicator3_na_renormalised"])
 
 
-def test_total_of_raises_for_missing_marks_or_no_applicable_indicator():
+def test_computing_a_total_raises_if_marks_are_missing_or_no_indicator_applies():
     with pytest.raises(KeyError):
         total_of(ONE, {}, frozenset())
     with pytest.raises(ValueError, match="no indicator"):

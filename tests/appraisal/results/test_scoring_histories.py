@@ -27,7 +27,7 @@ def random_acts(chance):
     yield from chance.choices(ACTS, k=chance.randint(3, 15))
 
 
-def test_a_round_can_always_be_closed_and_computed(context, request):
+def test_round_can_be_closed_and_computed_after_any_sequence_of_scoring_actions(context, request):
     """Hundreds of histories with `--soak`."""
     key = rounds.scoring("东一", rubric=rubric_with_much_optional())[0].id
     closed_at_once = []

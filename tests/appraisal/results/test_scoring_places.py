@@ -34,7 +34,7 @@ class TestPlaces:
         assert [place.decided_by for place in places] == [UNTRIMMED, UNTRIMMED, None, None]
         assert [place.compared for place in places[:2]] == [((1, Decimal("89.60")),), ((1, Decimal("89.20")),)]
 
-    def test_tied_stations_share_a_place_and_the_next_place_is_skipped(self):
+    def test_tied_stations_share_a_rank_and_the_next_rank_is_skipped(self):
         places = placed({"A": [70, 70, 70], "B": [80, 80, 80], "C": [80, 80, 80]})
         assert [(place.station, place.place, place.is_joint) for place in places] == [
             ("B", 1, True),
@@ -62,7 +62,7 @@ class TestPriorityIndicators:
         assert places[0].decided_by == self.rules.ties[0]
         assert [place.compared for place in places] == [(Compared(1, Decimal(18)),), (Compared(1, Decimal(14)),)]
 
-    def test_priority_indicators_break_no_tie_if_inapplicable_to_one_station(self):
+    def test_tie_is_not_broken_by_indicators_that_do_not_apply_to_one_of_the_stations(self):
         places = self.places(A=(80, 0, 0), B=(64, None, None))
         assert [(place.place, place.is_joint) for place in places] == [(1, True), (1, True)]
         assert places[0].compared == (Compared(1, None), Compared(2, Decimal(80)))

@@ -71,7 +71,7 @@ def test_a_lower_published_score_never_ranks_above_a_higher(stations):
 
 
 @given(rankings, any_quotas, st.booleans(), st.none() | st.integers(0, 10), st.sampled_from(AtTheEdge))
-def test_stars_respect_rank_order_thresholds_and_quotas(scores, quotas, flows_down, most, edge):
+def test_awarded_stars_follow_the_ranking_and_respect_thresholds_and_quotas(scores, quotas, flows_down, most, edge):
     rules = star_rules(*quotas, flows_down=flows_down, most=most, at_the_edge=edge)
     thresholds = {star.level: star.threshold for star in rules.stars}
     levels = [star.level for star in starred(scores, rules)]

@@ -42,7 +42,7 @@ def test_stars_are_awarded_according_to_thresholds_quotas_and_cap(scores, rules,
     assert [star.level for star in starred(scores, rules)] == levels
 
 
-def test_tied_stations_are_undecided_only_at_the_edge_of_a_quota():
+def test_tied_stations_are_undecided_only_if_a_quota_would_separate_them():
     stars = starred([95, 92, 92, 75, 75], BOTH, joint=True)
     assert [(star.level, star.highest) for star in stars] == [(5, 5), (4, 5), (4, 5), (3, 3), (3, 3)]
     assert [star.is_undecided for star in stars] == [False, True, True, False, False]

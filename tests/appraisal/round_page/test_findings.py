@@ -113,7 +113,7 @@ class TestTheRound:
 
 
 class TestTheSheetOfAStation:
-    def test_station_page_lists_largest_losses_first_with_reasons_and_previous_marks(self, in_db, visitor):
+    def test_station_page_lists_the_indicators_that_lost_the_most_points_first(self, in_db, visitor):
         in_db(concluded)
         in_db(lambda: rated_with_losses(**NEXT_YEAR))
         feng = visitor("feng")
@@ -124,7 +124,7 @@ class TestTheSheetOfAStation:
         assert "“上次”是2026年星级评定的得分" in words
         assert "上次" not in feng.open("/stations/1/star").words
 
-    def test_previous_marks_of_another_rubric_are_matched_by_title(self, in_db, visitor):
+    def test_marks_of_the_previous_round_are_matched_by_title_if_the_rubric_differs(self, in_db, visitor):
         in_db(concluded)
         lines = [replace(line, title="志愿服务") if line.number == "3" else line for line in LINES]
         in_db(lambda: rated_with_losses(rubric=rubric_made(*lines, name="新表"), **NEXT_YEAR))
@@ -139,7 +139,7 @@ def add_place(name, kind, owner, star):
     db.session.add(PastStar(place_id=place.id, year=today().year - 1, star=star, **source))
 
 
-def test_star_overview_shows_a_place_without_a_star_only_to_the_office_and_its_own_unit(in_db, visitor):
+def test_place_without_a_star_is_listed_only_for_the_office_and_its_own_unit(in_db, visitor):
     with in_db:
         concluded({"东一": ["30"] * 5, "西一": ["0"] * 5})
         add_place("樵东党群服务中心", PlaceKind.SERVICE_CENTRE, "樵东村", 3)
@@ -151,7 +151,7 @@ def test_star_overview_shows_a_place_without_a_star_only_to_the_office_and_its_o
     assert ["西一" in visitor(login).open("/stars").words for login in ("jie", "feng", "hebo")] == [True, False, False]
 
 
-def test_query_count_does_not_grow_with_the_number_of_stations(in_db, visitor, statements):
+def test_query_count_of_result_pages_does_not_grow_with_the_number_of_stations(in_db, visitor, statements):
     def counts(round_id, station_id):
         paths = (f"/rounds/{round_id}", f"/rounds/{round_id}/results", f"/stations/{station_id}/star", "/stars")
         visits = [("lin", path) for path in paths] + [("liang", path) for path in paths if "results" not in path]

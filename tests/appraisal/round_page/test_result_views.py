@@ -105,7 +105,7 @@ class TestHowAStarCameAbout:
         for old in ("derivation", "derivation/marks"):
             assert lin.open(f"/stations/1/{old}", status=303).location == "/stations/1/star"
 
-    def test_star_page_shows_sources_of_figures_and_inapplicable_indicators(self, in_db, visitor):
+    def test_star_page_shows_inapplicable_indicators_and_the_sources_of_system_figures(self, in_db, visitor):
         FIGURES["东一"] = (11, 12, ("三月党员大会", "四月党课"))
         with in_db:
             round_, (first, *_) = closed()

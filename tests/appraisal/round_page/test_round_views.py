@@ -136,7 +136,7 @@ class TestPlanning:
 
 
 class TestChanging:
-    def test_edit_and_step_pages_redirect_to_the_round_once_it_is_open(self, lin, in_db):
+    def test_editing_an_open_round_redirects_to_the_round_page(self, lin, in_db):
         in_db(scoring)
         for page in ("edit", "advance", "review", "sign-off", "signed-list"):
             assert lin.open(f"/rounds/1/{page}", 303).location == "/rounds/1", page
@@ -158,7 +158,7 @@ class TestChanging:
 
 class TestReading:
     @pytest.mark.parametrize("story", OFFERED)
-    def test_round_page_offers_each_role_its_actions_for_the_stage(self, visitor, in_db, story):
+    def test_round_page_shows_the_actions_that_fit_the_role_and_the_stage(self, visitor, in_db, story):
         in_db(story)
         for login, words in OFFERED[story].items():
             html = visitor(login).open("/rounds/1").html
@@ -178,7 +178,7 @@ class TestReading:
         in_db(lambda: all_submitted(*at_hand(1, [1, 2, 3])))
         assert pages() == before
 
-    def test_the_list_shows_each_round_with_its_stage(self, visitor, in_db):
+    def test_list_of_rounds_shows_the_latest_year_first(self, visitor, in_db):
         assert "还没有评定" in visitor("hebo").open("/rounds")
         in_db(lambda: [planned(title=f"{year}年星级评定", year=year) for year in (2025, 2026, 2024)])
         page = visitor("hebo").open("/rounds?number=nonsense")
@@ -187,7 +187,7 @@ class TestReading:
 
 
 class TestMovingOn:
-    def test_round_page_changes_the_stage_unless_the_page_is_stale(self, lin, in_db):
+    def test_stage_of_a_round_cannot_be_changed_from_a_stale_page(self, lin, in_db):
         in_db(planned)
         page = lin.open("/rounds/1")
         rules = lin.open("/rounds/1/edit")
@@ -198,7 +198,7 @@ class TestMovingOn:
         lin.fill_in("/rounds/1", "/rounds/1/back")
         assert stored(in_db).stage is Stage.PREPARING
 
-    def test_blocked_advance_names_the_blocker_and_links_to_the_fix(self, lin, in_db):
+    def test_round_page_says_what_blocks_the_next_stage_and_links_to_the_fix(self, lin, in_db):
         in_db(lambda: planned(rubric=None))
         page = lin.open("/rounds/1")
         assert "还没有选考评表" in page
@@ -206,7 +206,7 @@ class TestMovingOn:
         assert 'href="/rounds/1/edit"' in page
         assert "还没有选考评表" in lin.post("/rounds/1/advance", version="1", status=409)
 
-    def test_closing_with_too_few_judges_needs_explicit_confirmation(self, lin, in_db):
+    def test_closing_the_scoring_with_too_few_judges_requires_confirmation(self, lin, in_db):
         with in_db:
             round_, (station,) = scoring("东一")
             for judge in round_.judges[1:4]:
@@ -244,7 +244,7 @@ class TestMovingOn:
         assert "15 张评分表未提交" in lin.open("/rounds/1")
 
 
-def test_the_reminder_names_no_deadline_that_has_passed(lin, in_db):
+def test_reminder_to_judges_omits_the_due_date_once_it_has_passed(lin, in_db):
     in_db(lambda: setattr(scoring()[0], "days", {Stage.SCORING: 3}))
     assert re.search("还差 15 张评分表，请在.*前提交", lin.open("/rounds/1").words)
     in_db(lambda: setattr(loaded(1), "stage_since", now() - timedelta(days=30)))

@@ -115,7 +115,7 @@ def test_town_star_list_has_each_station_once_in_unit_order_without_scores(lin, 
     assert "95.00" not in printed
 
 
-def test_list_is_signed_once_on_a_valid_date_and_signing_can_be_withdrawn(lin, unsigned_list, in_db):
+def test_star_list_cannot_be_signed_again_until_the_signing_is_withdrawn(lin, unsigned_list, in_db):
     old = lin.open(ROUND)
     assert "签字日期要在" in lin.submit(old, SIGNING, status=422, met_on="2020-1-1")
     with refused("到今天之间"), in_db:
@@ -191,7 +191,7 @@ def test_later_rounds_use_the_corrected_wording_of_the_rubric(lin, in_db):
     assert "门牌标识" not in lin.open("/rounds/3/table")
 
 
-def test_stale_marks_are_accepted_only_for_indicators_whose_figures_are_unchanged(lin, in_db, visitor):
+def test_mark_from_a_stale_sheet_is_refused_if_the_points_of_its_indicator_changed(lin, in_db, visitor):
     """The old pages have indicators 1 to 3, which the mended table replaces."""
     judge = visitor("judge-a")
     sheet = "/sheets/1"

@@ -56,7 +56,7 @@ def back(round_):
 
 
 class TestClosingTheApplications:
-    def test_closing_applications_needs_at_least_one_applicant(self, context):
+    def test_application_stage_cannot_be_closed_without_an_applicant(self, context):
         round_ = opened()
         (station,) = entered(round_, "东一", state=StationState.APPLIED)
         with refused("已经在这一轮里"):
@@ -142,7 +142,7 @@ class TestBeginningToScore:
         assert blockers(round_) == []
 
 
-def test_collected_mark_needs_two_collectors_and_blocks_closing_while_missing(context):
+def test_collected_mark_needs_two_collectors_and_is_required_before_scoring_ends(context):
     def collect(number, second_name, login="lin"):
         return collect_mark(station, indicator(round_, number), "8,1", second_name=second_name, **office(login))
 
@@ -167,7 +167,7 @@ def test_collected_mark_needs_two_collectors_and_blocks_closing_while_missing(co
 
 
 class TestStopping:
-    def test_stopping_is_refused_from_a_stale_page_and_after_the_decision(self, context):
+    def test_round_cannot_be_stopped_from_a_stale_page_or_once_concluded(self, context):
         round_, _ = concluded()
         for version, words in ((0, "改过"), (round_.version, "不能终止")):
             with refused(words):
@@ -177,7 +177,7 @@ class TestStopping:
         with refused("考评表不能再改"):
             correct_words(round_, {}, drawn_from=round_.version, by=person("lin"))
 
-    def test_stopping_during_the_notice_is_final_and_keeps_the_publications(self, in_db, visitor):
+    def test_round_stopped_during_the_notice_period_cannot_be_resumed(self, in_db, visitor):
         in_db(announced)
         leader = visitor("chen")
         assert "不能再恢复" in leader.open("/rounds/1/stop")

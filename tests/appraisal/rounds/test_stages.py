@@ -33,7 +33,7 @@ def test_stages_after_a_stage_without_a_duration_have_no_planned_end():
     assert [bool(step.until) for step in steps] == [True, *[False] * 6]
 
 
-def test_overdue_stage_is_late_and_later_stages_count_from_today():
+def test_stages_after_an_overdue_stage_are_planned_from_today():
     assert not line(today=date(2026, 3, 5))[0].is_late, "on its last day"
     steps = line(today=date(2026, 3, 9))
     assert [step.is_late for step in steps] == [True, *[False] * 6]

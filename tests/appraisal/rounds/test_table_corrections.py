@@ -48,7 +48,7 @@ def test_corrected_criterion_changes_the_buttons_of_later_rounds_only(lin, in_db
 
 
 @pytest.mark.parametrize(("fields", "per"), [({}, 0.5), ({"figure_1": "2"}, 2)])
-def test_rewording_before_the_first_mark_warns_if_the_buttons_no_longer_match(lin, in_db, fields, per):
+def test_rewording_a_criterion_gives_a_warning_if_its_buttons_no_longer_match(lin, in_db, fields, per):
     in_db(short_round)
     page = lin.open(lin.fill_in(TABLE, text_1="不规范的每处扣3分", **fields).location)
     assert ("按钮还是“每处扣 0.5”" in page) == (not fields)
@@ -77,7 +77,7 @@ def line(heading, most, kind=MANUAL, weight=None):
         ([line("加分（5分）", 8, BONUS)], 2),
     ],
 )
-def test_contradiction_check_ignores_scaled_parts_and_deliberate_caps(lines, count):
+def test_scaled_parts_and_deliberate_caps_are_not_reported_as_rubric_contradictions(lines, count):
     assert len(contradictions(lines, replace(RULES, bonus_cap=Decimal(5)))) == count
 
 

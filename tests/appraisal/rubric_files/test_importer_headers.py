@@ -38,7 +38,7 @@ from xiqiao.config import ROOT
          [("设备", "桌椅齐全（60分，每少一样扣5分）", 60, "deduct"), ("牌子", "门口有牌子", 40, "yesno")]),
     ],
 )  # fmt: skip
-def test_usual_headers_are_read(head, rows, found):
+def test_rubric_import_recognises_common_column_headers(head, rows, found):
     lines = read_rubric(book([head, *rows]), "考评表.xlsx", {}).lines
     assert [(line.heading, line.title, line.scale.most, line.kind.value) for line in lines] == found
 

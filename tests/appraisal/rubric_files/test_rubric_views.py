@@ -32,7 +32,7 @@ def test_each_bundled_rubric_can_be_uploaded_and_saved_as_a_version(lin, in_db, 
     assert in_db(lambda: (count_of(RubricDraft), one(RubricVersion).category.value)) == (0, name)
 
 
-def test_missing_kinds_and_points_must_be_filled_in_before_a_version_is_made(lin):
+def test_rubric_draft_cannot_become_a_version_while_kinds_or_points_are_missing(lin):
     rows = "1,阵地,门牌,每处扣1分,30\n2,阵地,整洁,看现场,59\n3,阵地,值班,每次扣2分,\n4,其他,安全事故,一票否决,—\n"
     uploaded(lin, f"序号,一级指标,二级指标,评分标准,分值\n{rows}".encode())
     assert "待填写的分值" in lin.open(DRAFT)
@@ -69,7 +69,7 @@ def test_unknown_columns_can_be_mapped_without_uploading_the_file_again(lin, in_
     assert in_db(lambda: [line.title for line in one(RubricDraft).lines]) == ["标识清楚", "场所整洁"]
 
 
-def test_a_draft_is_listed_for_the_office_until_it_is_thrown_away(lin, visitor, in_db):
+def test_rubric_draft_is_listed_for_the_office_until_it_is_discarded(lin, visitor, in_db):
     in_db(lambda: (draft_received(), draft_received()))
     for reader, listed in ((lin, ["2", "1"]), (visitor("hebo"), [])):
         assert re.findall(r"/rubrics/drafts/(\d)", reader.open("/rubrics").html) == listed
@@ -78,7 +78,7 @@ def test_a_draft_is_listed_for_the_office_until_it_is_thrown_away(lin, visitor, 
     assert "放弃了导入的考评表" in visitor("ashen").open("/log")
 
 
-def test_version_comparison_lists_added_removed_and_changed_indicators(visitor, in_db):
+def test_rubric_comparison_page_lists_added_removed_and_changed_indicators(visitor, in_db):
     with in_db:
         rubric_made()
         rubric_made(

@@ -112,7 +112,7 @@ def test_typed_number_is_accepted_even_if_no_button_offers_it():
     assert (outcome(counted, "1"), outcome(graded, "1.5")) == (2, Decimal("1.5"))
 
 
-def test_limits_from_explicit_columns_are_enforced():
+def test_scoring_limits_given_in_rubric_columns_are_enforced():
     stepped, listed, tiered, capped = lines_from(
         [*HEAD, "评分间隔", "可打的分", "档次", "最多扣"],
         ["甲", "乙", 6, "看现场", 2],
@@ -194,7 +194,7 @@ class TestInARound:
         assert "环境卫生" in visitor("judge-a").open("/sheets/day")
         assert "删去" not in lin.open("/rounds/1/table"), "phones may hold marks for each line"
 
-    def test_legacy_rubric_allows_custom_points_once_chosen_for_a_prepared_round(self, lin, ticks, in_db):
+    def test_legacy_rubric_allows_custom_points_after_a_prepared_round_selects_it(self, lin, ticks, in_db):
         read = DraftLine("1", "甲", "门牌", IndicatorKind.DEDUCT, scale(100, per=20), text="每处扣20分")
         in_db(lambda: rubric_made(read).id)
         lin.fill_in("/rounds/short/rubrics/1", act="prepare", **ticks)

@@ -165,11 +165,11 @@ def test_maximum_points_are_read_from_the_criteria_text(text, points):
         ("共10分，有制度（2分）", "共10分，有制度（2分）"),
     ],
 )
-def test_without_points_strips_only_the_numbering_and_points_from_a_title(text, title):
+def test_only_numbering_and_points_are_stripped_from_an_indicator_title(text, title):
     assert without_points(text) == title
 
 
 @pytest.mark.parametrize("kind", [K.BONUS, K.MALUS])
-def test_an_adjustment_without_figures_raises_no_question(kind):
+def test_bonus_or_malus_criterion_without_numbers_needs_no_clarification(kind):
     reading = read_wording("受到区级以上通报", Decimal(10), kind=kind)
     assert (reading.question, reading.scale.per) == ("", 10)

@@ -52,7 +52,7 @@ def test_overlong_title_is_shortened_to_its_first_clause():
         ("考评表", Category.STATION),
     ],
 )
-def test_the_category_is_guessed_from_the_title(name, category):
+def test_rubric_category_is_guessed_from_the_name_of_the_draft(name, category):
     assert guessed_category(RubricDraft(name=name)) is category
 
 
@@ -65,7 +65,7 @@ def checked(app, line, **typed):
     return [*table_faults([line])][:-1] or line.marking_text
 
 
-def test_rubric_form_values_change_how_a_line_is_marked(app):
+def test_editing_a_rubric_line_changes_its_marking_method(app):
     for line, typed, marking in (
         ("加分项,获奖,每次加1分,6", {"figure": "7"}, "每次 7，最多 6。评委不打"),
         ("甲,门牌,每处扣1分,6", {"figure": "6", "cap": "6", "most": ""}, "每处扣 6"),
@@ -131,7 +131,7 @@ def test_correcting_points_updates_scaled_weights_but_not_explicit_weights(app):
     assert weights(lines_in(f"{head}甲,门牌,每处扣1分,200,70\n甲,值班,每处扣1分,30,30\n")) == [70, 30]
 
 
-def test_system_data_worth_over_thirty_points_give_a_warning():
+def test_rubric_gets_a_warning_if_system_indicators_are_worth_over_30_points():
     for weight, count in (("30", 0), ("30.01", 1)):
         assert len([*table_warnings([LINES[0], replace(LINES[4], weight=Decimal(weight))])]) == count
 

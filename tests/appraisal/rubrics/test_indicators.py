@@ -40,7 +40,7 @@ CAPPED = scale(8, per=2, cap=5)
         (K.MALUS, scale(5, per=0.5), "3", "1.5"),
     ],
 )
-def test_points_of_converts_an_entry_to_points_for_each_indicator_kind(kind, measures, entry, points):
+def test_mark_entry_is_converted_to_points_for_each_indicator_kind(kind, measures, entry, points):
     assert points_of(kind, measures, entry) == Decimal(points)
 
 
@@ -71,12 +71,12 @@ def test_points_of_converts_an_entry_to_points_for_each_indicator_kind(kind, mea
         (K.VETO, scale(0), "是", "不在评分表上"),
     ],
 )
-def test_invalid_entry_is_refused_with_a_message(kind, measures, entry, word):
+def test_invalid_mark_entry_is_refused_with_a_message(kind, measures, entry, word):
     with pytest.raises(ValueError, match=word):
         points_of(kind, measures, entry)
 
 
-def test_entry_spellings_are_normalised():
+def test_digits_and_punctuation_in_a_typed_mark_are_normalised():
     for typed, stored in (
         ("０８、 1", "8,1"),
         ("3。5", "3.5"),
@@ -90,7 +90,7 @@ def test_entry_spellings_are_normalised():
     assert normal_entry("-0.5", K.MANUAL) == "-0.5"
 
 
-def test_a_rate_is_rounded_half_up_and_stays_within_the_points():
+def test_points_for_a_rate_are_rounded_half_up_and_capped_at_the_maximum():
     for done, due, points in ((0, 12, "0"), (1, 32, "0.13"), (1, 3, "1.33"), (13, 12, "4")):
         assert points_of_rate(MANUAL, Fraction(done, due)) == Decimal(points)
 
@@ -106,7 +106,7 @@ def test_points_are_read_in_any_spelling():
 
 
 @pytest.mark.parametrize("text", ["", "-1", "1e3", "0.125", "约5", "1001", "NaN", "1,5", "1.5.0"])
-def test_points_from_refuses_invalid_numbers(text):
+def test_parsing_points_raises_an_error_for_an_invalid_number(text):
     with pytest.raises(ValueError, match="。"):
         points_from(text)
 

@@ -18,6 +18,6 @@ from xiqiao.appraisal.rubrics.parts import has_one_scale, scaling_text
         ([(100, 60), (100, 40)], None),
     ],
 )
-def test_lines_share_one_scaling_factor_unless_weighted_differently(points_and_weights, text):
+def test_indicators_share_one_scaling_factor_unless_weighted_differently(points_and_weights, text):
     lines = [Indicator(most=Decimal(most), weight=Decimal(weight)) for most, weight in points_and_weights]
     assert (scaling_text(lines) if has_one_scale(lines) else None) == text

@@ -49,7 +49,7 @@ def printed_factor(indicators) -> tuple[Fraction, bool]:
 
 
 @pytest.mark.parametrize("scaled", [scaled_to_full_weight, scaled_around_office])
-def test_total_equals_the_printed_formula_for_tables_of_80_to_150_points(scaled):
+def test_scaled_total_matches_the_printed_formula_for_rubrics_of_80_to_150_points(scaled):
     random = Random(112)
     for total in [*range(80, 151)] * 3:
         office_points = random.choice([0, 15, 20, 30])
@@ -89,7 +89,7 @@ def test_total_of_108_out_of_120_is_scaled_to_90_in_results_and_papers(lin, visi
 
 
 @pytest.mark.parametrize("is_later_round", [False, True])
-def test_changing_judged_points_rescales_them_and_keeps_the_weight_of_office_figures(lin, in_db, is_later_round):
+def test_office_figure_keeps_its_weight_when_judged_indicators_are_rescaled(lin, in_db, is_later_round):
     begin(lin, in_db, TABLE_70_30, role_5="office", is_rest_scaled="y")
     if is_later_round:
         lin.fill_in("/rounds/short/rubrics/1", title="第二轮", most_2="35", most_3="20", **in_db(chosen))
@@ -116,7 +116,7 @@ def test_changing_the_points_of_an_office_figure_rescales_the_judged_indicators(
         (["20", "40", "60"], ["50/3", "100/3", "50"]),
     ],
 )
-def test_typed_weights_stay_when_points_change(lin, in_db, weights, expected):
+def test_explicit_weights_do_not_change_when_indicator_points_are_edited(lin, in_db, weights, expected):
     rows = ([*HEAD, "权重"], *([f"指标{row}", "酌情给分", 10, Decimal(weight)] for row, weight in enumerate(weights)))
     begin(lin, in_db, rows, is_scaled="y")
     lin.fill_in("/rounds/1/table", most_1="20")
@@ -133,7 +133,7 @@ def migrate_again():
 
 @pytest.mark.both_engines
 @pytest.mark.parametrize(("had_results", "expected"), [(True, ["90.02", "89.99"]), (False, ["90.00", "90.00"])])
-def test_upgraded_round_keeps_rounded_weights_only_if_it_had_results(lin, in_db, had_results, expected):
+def test_migration_keeps_rounded_weights_only_for_rounds_that_have_results(lin, in_db, had_results, expected):
     begin(lin, in_db, TABLE_120, is_scaled="y")
     in_db(lambda: hand_in_points(*MARKS_108))
     if had_results:

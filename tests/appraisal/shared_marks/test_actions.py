@@ -130,7 +130,7 @@ class TestACollectedMark:
         recused(round_, station, "judge-d")
         assert set(other_collectors(station, person("lin"), today())) == {"周小敏", "评委a", "评委b", "评委e"}
 
-    def test_missing_collected_mark_cannot_be_corrected_and_is_hidden_if_inapplicable(self, figure, visitor, in_db):
+    def test_missing_collected_mark_cannot_be_corrected(self, figure, visitor, in_db):
         assert "还没有录入" in visitor("lin").open("/stations/1/collecting/4/correction", status=409)
         in_db(lambda: db.session.add(Inapplicable(station_id=1, indicator_id=4, reason="新站", by_name="林", at=now())))
         assert "满意度" not in visitor("lin").open("/stations/1/collecting")

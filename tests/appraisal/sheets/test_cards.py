@@ -38,7 +38,7 @@ def test_indicator_with_few_possible_entries_gets_buttons(kind, measures, entrie
     assert [choice.entry for choice in choices_of(item(kind, measures))] == entries
 
 
-def test_count_beyond_the_buttons_uses_a_number_field():
+def test_number_field_replaces_the_buttons_if_a_count_is_too_high_for_them():
     counted = item(K.COUNT, scale(4, per=2))
     assert IndicatorCard(counted, MarkEntry("2")).control == "choices"
     assert IndicatorCard(counted, MarkEntry("7")).control == "count"
@@ -56,7 +56,7 @@ def test_figure_with_a_trailing_zero_still_selects_its_button():
     ]
 
 
-def test_survey_warns_if_the_answer_counts_total_less_than_the_people_asked():
+def test_survey_mark_gets_a_warning_if_it_has_fewer_answers_than_respondents():
     complete = item(K.SURVEY, scale(10, answers=(*ANSWERS, SurveyAnswer("不满意", Decimal(0))), people=10))
     assert survey_doubt(complete, "5,3,1") == "一共访问 10 人，填写的只有 9 人，填错了的请更正。"
     assert survey_doubt(complete, "5,3,2") == ""

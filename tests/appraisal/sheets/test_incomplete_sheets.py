@@ -66,7 +66,7 @@ def test_reopening_cannot_be_undone_if_the_original_sheet_is_now_incomplete(stat
     assert moved_to(loaded(1), Stage.DELIBERATING)
 
 
-def test_judge_whose_recusal_is_dismissed_must_complete_the_sheet_before_closing(station):
+def test_scoring_cannot_close_if_a_dismissed_recusal_leaves_a_sheet_incomplete(station):
     first, *others = JUDGES
     recused(loaded(1), station, first, is_pinned=True)
     applies_again(station, others)

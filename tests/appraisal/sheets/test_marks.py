@@ -70,7 +70,7 @@ class TestASheet:
 
 
 class TestAMark:
-    def test_empty_entry_removes_a_mark_even_before_the_mark_has_arrived(self, sheet):
+    def test_mark_can_be_cleared_even_before_it_has_reached_the_server(self, sheet):
         enter(sheet, "3", "20")
         enter(sheet, "3", "", drawn_from=1, reason="长" * 301)
         assert [card.mark for card in cards_of(sheet)] == [None] * 5
@@ -104,7 +104,7 @@ class TestAMark:
         with refused("您在东一服务站回避"):
             enter(sheet, "3", "20")
 
-    def test_second_look_refuses_marks_for_other_indicators(self, station, handed_in):
+    def test_sheet_reopened_for_one_indicator_refuses_marks_for_the_others(self, station, handed_in):
         sheet = reopen_sheet(handed_in, "异议", only=indicator(station.round, "3"), **office())
         entries = {1: MarkEntry("1", "门牌", 1), 3: MarkEntry("30", drawn_from=1)}
         assert list(save_entries(sheet, entries, is_form=False, **office(A))) == [1]

@@ -16,7 +16,7 @@ from xiqiao.appraisal.sheets.versions import versions_of
 
 
 class TestASheetThatIsGivenBackAfterTheClose:
-    def test_sheet_reopened_after_closing_is_resubmitted_and_results_recomputed(self, context):
+    def test_results_must_be_recomputed_after_a_reopened_sheet_is_resubmitted(self, context):
         round_, (first, *_) = closed()
         again = reopen_sheet(sheet_of(first, "judge-a"), "第 3 项看错了", **office())
         assert (again.number, again.why_again, again.again_by_name) == (2, "第 3 项看错了", "林素芬")

@@ -100,5 +100,5 @@ def test_sign_off_history_is_visible_to_the_office_and_reviewers_only(in_db, vis
     assert "会签记录" not in visitor("feng").open(path)
 
 
-def test_minute_number_of_an_earlier_stage_is_not_suggested(context):
+def test_minutes_reference_from_an_earlier_stage_is_not_suggested_for_a_sign_off(context):
     assert latest_minute(announced()[0]) == ""

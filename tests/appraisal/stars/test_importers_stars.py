@@ -39,7 +39,7 @@ def stars():
 
 
 @pytest.mark.both_engines
-def test_star_list_imports_without_duplicates_and_a_later_list_updates_it(take_stars):
+def test_importing_a_later_star_list_updates_stars_without_duplicating_them(take_stars):
     confirmed(take_stars(EAST, WEST))
     east, west = place_of("东一").id, place_of("西一").id
     assert stars() == {east: (2025, 4), west: (2025, 3)}
@@ -53,7 +53,7 @@ def test_star_list_imports_without_duplicates_and_a_later_list_updates_it(take_s
     assert [past.source for past in past_stars_of(east)] == ["导入往年星级（第 3 批）"]
 
 
-def test_year_in_the_title_or_file_name_overrides_the_chosen_year(take_stars):
+def test_star_import_prefers_the_year_in_the_title_or_file_name_to_the_chosen_year(take_stars):
     def doubts(batch):
         rows = db.session.scalars(select(StagedRow).filter_by(batch_id=batch.id, action=None))
         return " ".join(finding.sentence for row in rows for finding in row.row_findings)
@@ -102,7 +102,7 @@ def test_row_with_an_unknown_place_or_invalid_year_or_star_is_not_imported(take_
     assert re.search("没有这个站点.*没有这个站点.*别处.*还没有到", reasons(batch))
 
 
-def test_import_skips_a_star_for_a_year_with_a_round_unless_the_round_was_stopped(take_stars):
+def test_star_is_not_imported_for_a_year_with_a_round_unless_the_round_was_stopped(take_stars):
     round_, _ = scoring("东一", year=2025)
     batch = take_stars(EAST, WEST)
     assert actions(batch) == [Action.CONFLICT, Action.NEW]

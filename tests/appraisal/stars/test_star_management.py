@@ -89,7 +89,7 @@ class TestAStar:
         change_rule(VALID_YEARS, 2, today(), source="党建办", reason="新办法", drawn_from=0, **office("ashen"))
         assert present_record(first).valid_until == last_day(DECIDED, years=2)
 
-    def test_recheck_is_due_a_year_after_the_previous_recheck_despite_other_changes(self, context):
+    def test_spot_check_does_not_postpone_the_yearly_recheck_of_a_star(self, context):
         _, (first, *_) = concluded()
         change(first, ChangeKind.SPOT_CHECK, after=300, reason="抽查合格")
         with refused("早于上一次登记"):
@@ -247,7 +247,7 @@ class TestTheStarsOfAnImportedList:
         assert history == ["四星", "五星"]
 
 
-def test_star_page_offers_each_change_and_its_form_checks_required_fields(in_db, visitor):
+def test_star_page_offers_each_kind_of_change_and_refuses_incomplete_forms(in_db, visitor):
     in_db(concluded)
     lin = visitor("lin")
     offered = re.findall(r"changes/new\?kind=(\w+)", lin.open(STAR).html)

@@ -40,7 +40,7 @@ class TestSelfScores:
         assert headings_of(station)[0].missing == 1
         assert "只能改错字" in why_not_change_figures(round_)
 
-    def test_self_scores_are_locked_from_submission_until_returned(self, context):
+    def test_self_scores_of_a_submitted_application_are_locked_until_it_is_returned(self, context):
         round_, (station,) = applying("东一")
         move_station(station, StationState.APPLIED, **office("feng"))
         with refused("待村审核"):
@@ -93,7 +93,7 @@ def test_draft_application_can_be_submitted_late_until_scoring_begins(context):
     assert judged_stations(round_) == [first, second]
 
 
-def test_visible_stations_returns_the_expected_stations_for_each_role(context):
+def test_each_role_sees_only_the_stations_that_it_is_allowed_to_see(context):
     applying("东一", "东二", "西一")
     for login, seen in cases(SEEN):
         stations = db.session.scalars(visible_stations(person(login)))

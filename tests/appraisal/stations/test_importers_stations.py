@@ -35,7 +35,7 @@ def exported():
     return [(row["name"], row["self_total"]) for row in importers()["stations"].current_records(today(), None)]
 
 
-def test_import_reports_an_ambiguous_round_or_place(take_in):
+def test_station_import_flags_a_row_whose_round_or_place_is_ambiguous(take_in):
     scoring("东二")
     for title in ("甲", "乙"):
         opened(title=title)

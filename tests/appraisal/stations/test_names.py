@@ -28,7 +28,7 @@ def admitted(round_, unit_name):
     return admit_places(round_, [place], **office())[0]
 
 
-def test_stations_with_the_same_name_are_prefixed_and_matched_by_village(context):
+def test_stations_with_the_same_name_are_distinguished_by_their_village(context):
     round_ = short_round()
     east = admitted(round_, "东一")
     assert east.name == NAME

@@ -42,7 +42,7 @@ NEW_DAY = "/rounds/1/tour/days/new"
 
 
 class TestADay:
-    def test_visit_day_is_a_published_event_and_frees_its_stations_if_cancelled(self, context):
+    def test_cancelling_the_event_of_a_site_visit_day_leaves_its_stations_unplanned(self, context):
         round_, (first, second) = scoring("东一", "东二")
         day_planned(round_, [second, first])
         (day,) = days_of(round_)
@@ -78,7 +78,7 @@ class TestADay:
         day.event.day -= timedelta(days=1)
         assert not own_visits(person("judge-b").id)
 
-    def test_visit_day_invites_judges_who_are_members_until_they_leave_the_panel(self, context):
+    def test_judge_who_leaves_the_panel_is_no_longer_invited_to_upcoming_site_visits(self, context):
         round_, stations = scoring()
         hebo = person("hebo")
         key = hebo.member_id
@@ -110,7 +110,7 @@ class TestADay:
 
 
 class TestThePages:
-    def test_visit_form_plans_stations_in_the_typed_order(self, lin, in_db):
+    def test_stations_of_a_site_visit_day_are_listed_in_the_order_entered(self, lin, in_db):
         with in_db:
             scoring()
             person("judge-b").member_id = db.session.scalar(select(func.max(Member.id)))
