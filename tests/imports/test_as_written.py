@@ -57,7 +57,7 @@ def content_of(source):
 
 
 @pytest.mark.parametrize("source", UNITS, ids=lambda source: source[:24])
-def test_imported_units_keep_names_and_forms_and_reimport_unchanged(take_in, source):
+def test_imported_units_keep_their_names_and_organisation_forms(take_in, source):
     last_id = db.session.scalar(select(func.max(Unit.id)))
     batch = take_in(content_of(source), "units")
     assert open_questions(batch) == []
@@ -101,7 +101,7 @@ def test_import_asks_once_whether_to_leave_out_members_who_moved_away(lin):
     assert re.search("1 人都读好了.*岑立新.*1 人不导.*卓少芬.*是否迁走写着“是”", words)
 
 
-def test_answer_about_a_yes_no_column_filters_the_rows_of_all_sheets(take_in, read_again):
+def test_choice_of_rows_by_a_yes_or_no_column_applies_to_all_imported_sheets(take_in, read_again):
     head, third = [*HEAD, "是否在本村"], ["麦阿铜", *HE[1:5], "13900000004"]
     content = book([head, [*HE, "是"], [*third, "√"]], "东一", 东二=[head, [*LU, "否"]])
     assert count_groups(take_in(content))["asked"] == 3, "nobody comes in before the answer"

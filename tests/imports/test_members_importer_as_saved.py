@@ -45,7 +45,7 @@ def test_branch_column_overrides_the_sheet_name_even_where_it_is_empty(take_in):
     assert "没有写是哪个支部" in reasons(batch)
 
 
-def test_import_asks_for_sex_and_branch_together_but_not_for_invalid_rows(take_in):
+def test_roster_import_asks_for_sex_and_branch_at_once_and_ignores_invalid_rows(take_in):
     rows = table("姓名 支部 出生年月|陆阿金 东九|卢阿银 东八 不详|何炳坤 东一 不详")
     batch = take_in(book(rows))
     assert {*batch.questions} == {"表里没有性别，都是？", "东九"}

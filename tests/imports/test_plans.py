@@ -67,7 +67,7 @@ def when(row):
 
 
 @pytest.mark.parametrize(("rows", "merged", "events"), PLANS)
-def test_plan_is_imported_with_its_dates_and_reimports_unchanged(take_in, rows, merged, events):
+def test_event_plan_is_imported_with_its_dates_and_a_second_import_changes_nothing(take_in, rows, merged, events):
     content = book(rows, "Sheet1", across(*merged.split()))
     batch = take_in(content, "events")
     assert "|".join(f"{row.title} {when(row)}" for row in staged_rows(batch)) == events

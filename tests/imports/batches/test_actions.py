@@ -85,7 +85,7 @@ def test_a_discarded_batch_leaves_no_row_and_no_file(take_in):
     assert read_now(batch).state is BatchState.DISCARDED, "a job that was still queued"
 
 
-def test_receive_cleans_the_file_name_and_refuses_a_future_roster_date(context):
+def test_import_upload_cleans_the_file_name_and_refuses_a_future_roster_date(context):
     content, at = roster(HE), datetime(2026, 3, 1, 16, tzinfo=UTC)  # 2 March in China
     send = partial(receive, content, importer=importers()["members"], day=date(2026, 3, 2), by=account("lin"), at=at)
     assert [send(name).name for name in (" 名\u200b册 \n 甲.xlsx", "", "长" * 120 + ".xlsx")] == [
@@ -149,14 +149,14 @@ def test_batch_questions_stored_by_an_earlier_release_are_still_readable():
     assert Batch(unclear={"东九": ["东一"]}).questions == {"东九": ["东一"]}
 
 
-def test_load_records_fetches_the_records_named_in_the_traces_in_chunks(context):
+def test_rows_written_by_an_import_are_loaded_in_chunks(context):
     assert [*split_keys("abcde", 2)] == ["ab", "cd", "e"]
     first, _, last = (stored_batch() for _ in range(3))
     traces = [{"id": key} for key in (first.id, *[0] * KEYS_AT_ONCE, last.id)]
     assert load_records(traces, select(Batch)) == {first.id: first, last.id: last}
 
 
-def test_fingerprint_changes_with_every_part_of_the_outcome():
+def test_import_fingerprint_changes_if_any_part_of_a_row_outcome_changes():
     outcome = RowOutcome(Action.UPDATE, "甲")
     changes = [{"action": Action.NEW}, {"target_id": 1}, {"changes": {"手机": ("", "1")}}, {"plan": {"phone": "1"}}, {}]
     changes += [{"row": Row(sheet, number, {})} for sheet in "甲乙" for number in (2, 3)]

@@ -54,7 +54,7 @@ def test_import_confirmation_gives_up_after_three_concurrent_changes(take_in, wh
     assert member("陆阿金")
 
 
-def test_batch_discarded_during_reading_stays_discarded(take_in, while_comparing):
+def test_import_batch_stays_discarded_if_it_is_discarded_while_being_read(take_in, while_comparing):
     while_comparing(lambda session: session.execute(update(Batch).values(state=BatchState.DISCARDED)))
     batch = take_in(roster(HE))
     assert (batch.state, outcomes(batch)) == (BatchState.DISCARDED, [])
@@ -63,7 +63,9 @@ def test_batch_discarded_during_reading_stays_discarded(take_in, while_comparing
 @pytest.mark.parametrize(
     ("change", "sentence"), [({"state": BatchState.CONFIRMED}, "已经办理过"), ({"fingerprint": "x"}, "看过新的预览")]
 )
-def test_concurrently_confirmed_or_reread_batch_is_not_imported(take_in, while_comparing, change, sentence):
+def test_confirming_an_import_is_refused_if_it_is_confirmed_or_reread_concurrently(
+    take_in, while_comparing, change, sentence
+):
     batch = take_in(roster(HE))
     while_comparing(lambda session: session.execute(update(Batch).values(change)))
     with pytest.raises(RuleBroken, match=sentence):

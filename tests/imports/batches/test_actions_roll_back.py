@@ -22,7 +22,7 @@ from xiqiao.members.posts.actions import take_post
 from xiqiao.members.register.fact_queries import facts_of
 
 
-def test_roll_back_undoes_the_whole_batch(take_in):
+def test_import_rollback_undoes_the_whole_batch(take_in):
     confirmed(take_in(roster(HE)))
     batch = confirmed(take_in(roster([*HE[:3], "2005-7-2", "2006-7-1", "13900000009"], LU)))
     rolled_back(batch)
@@ -39,7 +39,7 @@ def test_roll_back_undoes_the_whole_batch(take_in):
         rolled_back(batch)
 
 
-def test_overlapping_batches_roll_back_only_in_reverse_order(take_in, read_again):
+def test_overlapping_imports_can_be_rolled_back_only_in_reverse_order(take_in, read_again):
     confirmed(take_in(roster([*HE, "木工"], more="备注")))
     assert member("陆阿金").note == "木工"
     confirmed(take_in(book("单位 姓名 职务|东一 黄国权 委员"), "posts"))
@@ -94,7 +94,7 @@ def test_roll_back_of_a_large_batch_stays_within_the_sql_parameter_limit(context
         assert max(each.count("?") for each in seen) <= KEYS_AT_ONCE, kind
 
 
-def test_roll_back_does_not_change_traces_of_unrelated_batches(take_in):
+def test_import_rollback_does_not_change_the_undo_data_of_unrelated_batches(take_in):
     confirmed(take_in(roster(HE)))
     trace = {"id": member("陆阿金").id, "version": 1}
     others = [stored_batch(kind="posts", state=BatchState.CONFIRMED), stored_batch(state=BatchState.ROLLED_BACK)]

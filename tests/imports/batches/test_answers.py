@@ -56,7 +56,7 @@ def test_latest_answer_about_a_unit_name_is_reused_in_later_imports():
     assert (row.earlier_units, row.answers) == ({"甲": "东二", "乙": "东一", "丙": "东一"}, {"己": "西一"})
 
 
-def test_answer_of_the_user_decides_whether_excluded_rows_are_imported():
+def test_user_decides_whether_excluded_spreadsheet_rows_are_imported():
     def findings(answers):
         sheet = raw_sheet("姓名 性别 状态|陆金 女|陆银 女 群众|陆铜 女 已转出|陆铁", struck=[(2, 0), (2, 1)])
         rows = answered(stored_batch(answers=answers), sheet).rows
@@ -72,7 +72,7 @@ def test_answer_of_the_user_decides_whether_excluded_rows_are_imported():
     assert findings({"units": {WHETHER_STRUCK: ANSWER_SKIP}})[:2] == ["left_out", "candidate"]
 
 
-def test_date_without_a_year_takes_it_from_the_answer_or_file_name():
+def test_missing_year_of_an_imported_date_comes_from_the_user_or_the_file_name():
     def day(**fields):
         return (
             answered(stored_batch(kind="events", **fields), raw_sheet("标题 日期|植树 3月5日"))
@@ -87,7 +87,7 @@ def test_date_without_a_year_takes_it_from_the_answer_or_file_name():
     assert "2026-01-01" in days.rows[0].values.values(), "a yearly list has the year of its upload"
 
 
-def test_list_year_comes_from_the_title_then_the_sheet_name_then_the_upload():
+def test_import_prefers_the_year_in_the_title_to_the_sheet_name_and_upload_date():
     def year_of(*sheets):
         batch = stored_batch(kind="projects")
         tables = answered(

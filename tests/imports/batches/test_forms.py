@@ -16,7 +16,7 @@ def offered(field):
     return ",".join(choice.value for choice in field.choices)
 
 
-def test_doubtful_column_offers_only_unmapped_fields_and_lists_the_proposal_first():
+def test_unclear_import_column_can_be_mapped_only_to_unused_fields():
     free = ["sex", "birth", "branch"]
     headings = [
         ColumnHeading("性别", "sex"),
@@ -47,7 +47,7 @@ def test_doubtful_column_offers_only_unmapped_fields_and_lists_the_proposal_firs
     }
 
 
-def test_answers_form_returns_posted_answers_and_blanks_for_reopened_questions(app, context):
+def test_import_questions_form_returns_posted_answers_and_clears_reopened_ones(app, context):
     questions = {
         "东经": ["东一经济社"],
         "西经": ["东一经济社"],

@@ -56,7 +56,7 @@ def test_batch_fails_with_a_message_if_reading_times_out(tmp_path, monkeypatch):
     assert batch.fault.startswith("这张表读了很久也没有读完")
 
 
-def test_killed_confirmation_saves_nothing_and_can_be_repeated(tmp_path, monkeypatch):
+def test_import_killed_during_confirmation_saves_nothing_and_can_be_repeated(tmp_path, monkeypatch):
     assert run_next_job()
     members, facts = count_of(Member), count_of(Fact)
 

@@ -36,7 +36,7 @@ def answer_all(batch, said):
     return batch, questions
 
 
-def test_sample_office_lists_import_with_the_expected_questions_and_rows(app, in_db):
+def test_importing_each_sample_spreadsheet_gives_the_expected_questions_and_rows(app, in_db):
     with in_db:  # a row would fill an event of its month, and the cast's events depend on the day of the test
         db.session.execute(update(Event).values(day=date(2000, 1, 1), last_day=date(2000, 1, 1)))
     for case in tomllib.loads(LISTS.with_name("lists_of_offices.toml").read_text("utf-8"))["list"]:

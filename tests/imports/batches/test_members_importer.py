@@ -39,7 +39,7 @@ def test_row_without_a_birth_date_is_a_conflict_if_another_row_has_the_same_name
     assert "还有同名的人" in reasons(batch)
 
 
-def test_roster_fills_a_missing_birth_date_and_roll_back_clears_it(take_in):
+def test_birth_date_added_by_a_roster_import_is_cleared_on_rollback(take_in):
     enrol("王明", short="东二", birth=None)
     batch = take_in(roster("王明 女 1960-07"))
     assert staged_rows(batch)[0].changed == {"出生年月": ["无", "1960-07"]}
@@ -49,7 +49,7 @@ def test_roster_fills_a_missing_birth_date_and_roll_back_clears_it(take_in):
     assert member("王明").birth is None
 
 
-def test_exact_birth_date_replaces_a_month_but_not_the_reverse(take_in):
+def test_import_replaces_a_birth_month_with_an_exact_date_but_not_the_reverse(take_in):
     for name, birth in {"王一": "1960-07", "李二": "1961-07-15", "张三": "1962-07-15"}.items():
         enrol(name, short="东二", birth=birth)
     batch = take_in(roster("王一 女 1960-07-15", "李二 女 1961-07", "张三 女 1962-07-16"))
@@ -141,7 +141,7 @@ def test_import_asks_whether_a_similar_name_means_another_person(take_in, outcom
         assert "new" in dict(outcome(*rows)).values(), rows
 
 
-def test_import_asks_once_about_all_missing_confirmation_dates(take_in, read_again):
+def test_roster_import_asks_once_about_all_missing_dates_of_full_membership(take_in, read_again):
     content = roster("陆金 女 _ 2005.7.1", "陆银 男 _ 1975.7", f"陆铜 男 _ {today():%Y-%m}")
     batch = take_in(content)
     assert batch.questions.keys() == {WHEN_CONFIRMED}

@@ -117,7 +117,7 @@ def test_import_findings_can_be_listed_and_downloaded(batch):
     ]
 
 
-def test_preview_group_of_a_row_depends_on_its_action_questions_and_findings(context):
+def test_import_preview_classifies_a_row_by_its_action_and_questions_and_findings(context):
     for key, action, changed, finding in [
         ("look", Action.UPDATE, {DOUBT: ["", "甲"]}, (NOTE, "")),
         ("new", Action.NEW, {ASKS: ["甲"], "备注": ["", DOUBT]}, (NOTE, "")),
@@ -157,7 +157,7 @@ def test_batch_is_done_once_confirmed_or_if_no_row_needs_importing():
         assert [key for key in keys if is_done(Batch(state=state), Counter([key]))] == expected
 
 
-def test_unit_import_links_to_five_recent_batches_of_the_user_that_lack_units(app, context):
+def test_unit_import_links_to_the_five_latest_own_imports_with_unknown_units(app, context):
     lacking = partial(stored_batch, unclear={"units": ["东九"]})
     for name in "甲乙丙丁":
         lacking(name=name)

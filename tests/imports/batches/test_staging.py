@@ -24,7 +24,7 @@ from xiqiao.jobs.worker import run_next_job
 from xiqiao.members.importing.importer import MembersImporter
 
 
-def test_column_answers_store_only_changed_or_doubtful_mappings(take_in, read_again):
+def test_import_stores_a_column_mapping_only_if_it_was_changed_or_unclear(take_in, read_again):
     batch = take_in(book("姓名 性别 组织 学历 民族|陆金 女 东九 本科 汉"))
     assert [path.suffix for path in folder().iterdir()] == [".json"], "the upload is deleted"
     batch = read_again(batch, {"学历": "note"}, {"甲": "一"})
@@ -41,14 +41,14 @@ def test_two_columns_can_map_to_the_same_field_only_on_different_sheets():
         refuse_duplicates(MembersImporter.columns, keys)
 
 
-def test_at_most_twenty_questions_are_asked_and_rows_keep_their_order(take_in):
+def test_import_asks_at_most_twenty_questions_and_keeps_the_row_order(take_in):
     rows = [[*HE, f"南{number}村党总支"] for number in range(21)]
     batch = take_in(book([[*HEAD, "支部"], *rows], "乙", 甲=[HEAD, [*LU[:2], "不详"]]))
     assert [*batch.questions] == batch.unclear["units"] == [row[-1] for row in rows[:20]]
     assert [(row.sheet, row.number) for row in staged_rows(batch)][19:] == [("乙", 21), ("乙", 22), ("甲", 2)]
 
 
-def test_batch_forgets_that_it_lacked_units_after_the_second_reread(take_in, read_again):
+def test_missing_units_flag_of_an_import_is_cleared_after_the_second_reread(take_in, read_again):
     batch = take_in(roster([*HE, "东九"], more="支部"))
     for has_lacked in (True, False):
         batch = read_again(batch, units={"东九": "东二"})
@@ -88,6 +88,6 @@ def test_member_with_a_skipped_or_invalid_row_is_not_reported_as_absent(take_in)
     assert ([row.action for row in rows], rows[0].target_id) == ([Action.ERROR] * 2, member("谭永福").id)
 
 
-def test_the_stored_sheets_have_no_dittos_id_numbers_or_addresses(take_in):
+def test_import_stores_sheets_without_ditto_marks_or_id_numbers_or_addresses(take_in):
     batch = take_in(book("姓名 性别 家庭住址 备注|陆金 女 3巷 代表44068219800501123X|陆银 〃"))
     assert [cells for _, _, cells in stored_sheets(batch.id)[0].rows[1:]] == table("陆金 女 _ 代表|陆银 女")

@@ -54,7 +54,7 @@ def test_missing_or_empty_upload_returns_422_with_a_message(lin):
         assert (refused.status_code, sentence in refused.text) == (422, True)
 
 
-def test_list_date_has_a_default_and_can_be_changed_but_not_emptied(lin, in_db):
+def test_date_on_the_import_form_has_a_default_and_can_be_changed_but_not_emptied(lin, in_db):
     for kind, day in {"members": str(today()), "star_history": str(today().year - 1), "units": None}.items():
         path = f"/imports/{kind}/new"
         assert lin.open(path).form(path)["fields"].get("day") == day
@@ -136,7 +136,7 @@ def test_outdated_preview_is_recomputed_and_can_be_discarded(app, lin):
     lin.post(f"{path}/confirm", status=409)
 
 
-def test_long_preview_is_paged_and_roll_back_lists_at_most_fifty_obstacles(lin, in_db):
+def test_refused_import_rollback_shows_at_most_fifty_reasons(lin, in_db):
     names = [f"陆{chr(0x4E00 + number)}" for number in range(52)]
     path = uploaded(lin, roster(*([name, *HE[1:]] for name in names)))
     assert names[-1] in lin.open(f"{path}?action=new&number=2")
@@ -156,7 +156,7 @@ def test_submitting_an_unanswered_question_shows_a_notice(lin):
     assert ("导入 2 个" in page, "还没有回答" in page) == (True, False)
 
 
-def test_clerk_maps_a_column_and_a_unit_name_and_the_name_is_remembered(lin):
+def test_import_remembers_which_unit_the_user_chose_for_an_unknown_name(lin):
     path = uploaded(lin, roster([*HE, "东二"], [*LU, "樵西村东一"], more="组织"))
     page = lin.open(path)
     assert ("“组织”是什么？" in page, f"{path}/confirm" in page) == (True, False)
@@ -238,7 +238,7 @@ def test_confirmed_batch_links_to_the_imported_records(lin):
             lin.open(link)
 
 
-def test_plan_import_asks_for_the_year_and_links_to_its_drafts(lin, in_db):
+def test_event_import_asks_for_the_year_and_shows_a_link_to_the_new_drafts(lin, in_db):
     year = today().year + 1
     path = uploaded(lin, book(f"标题 日期|植树 3月12日|读书会 {year}年4月"), "events")
     lin.fill_in(f"{path}/columns", f"{path}/answers")  # which does not ask for the year

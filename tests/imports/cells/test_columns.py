@@ -73,7 +73,7 @@ def test_importers_recognise_the_usual_header_variants():
         assert reading(importer, rows) == [line]
 
 
-def test_column_lists_its_choices_and_recognises_its_own_values():
+def test_import_column_knows_its_choices_and_recognises_matching_cell_values():
     sex = Column("sex", "性别", choice({"男": 1, "男性": 1, "女": 2}), hint="男不用填")
     post = Column("post", "职务", text(5), suggestions=("书记", "委员"))
     theme = Column("theme", "主题", text(5), header_values="党课")

@@ -44,7 +44,7 @@ def test_every_exported_list_imports_again_without_changes(take_in, person):
         assert ({*actions(batch)}, sheet_findings(batch)) == ({Action.SAME}, []), kind
 
 
-def test_empty_template_imports_with_only_a_no_rows_warning(take_in):
+def test_importing_an_empty_template_gives_no_warning_except_that_it_has_no_rows(take_in):
     """Its second sheet, which says how to fill it in, names the columns too."""
     for kind, importer in importers().items():
         assert all(column.example for column in importer.columns if column.is_required), kind

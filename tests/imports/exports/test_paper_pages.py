@@ -17,7 +17,7 @@ class Signer(QueryForm):
 
 
 @pytest.mark.own_app
-def test_papers_page_passes_its_arguments_to_its_download_links(app, visitor):
+def test_download_links_of_a_printable_page_keep_its_url_arguments(app, visitor):
     bp = Blueprint("trial", __name__)
 
     @papers_at(bp, "/trial/<int:count>", "docx", "xlsx", file="/file/<int:count>")

@@ -9,7 +9,7 @@ def test_column_samples_are_the_first_two_values_below_the_header():
     assert sheet.samples(1, header_row=1) == ["长" * 20, "乙"]
 
 
-def test_merged_down_yields_each_non_empty_vertical_merge_once():
+def test_vertically_merged_cells_are_reported_once_unless_they_are_empty():
     sheet = raw_sheet("头 头 头|甲 _ 丙|乙 丁|戊 己|庚 辛", "A5:A6 A1:A2 A2:A3 A3:A4 B2:B3 B4:C5 B5:B5 C2:C3 C4:C5")
     assert [*sheet.merged_down([0, 1], header_row=1)] == [(2, 3, 0, "甲"), (5, 6, 0, "庚")]
     assert not [*raw_sheet("头 头|甲|乙", "B2:B3").merged_down([0, 1], header_row=1)], "rows end at their last text"

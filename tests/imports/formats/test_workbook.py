@@ -132,7 +132,7 @@ def test_workbook_part_with_too_many_elements_is_refused_early(sheets_of, monkey
 
 
 @pytest.mark.usefixtures("programs_started")
-def test_unpacker_that_times_out_or_is_killed_gives_a_message(sheets_of, monkeypatch):
+def test_workbook_is_refused_if_its_unpacking_times_out_or_is_killed(sheets_of, monkeypatch):
     ends = [subprocess.TimeoutExpired("", 1), subprocess.CompletedProcess("", -9, stdout=b"")]
     monkeypatch.setattr(subprocess, "run", Mock(side_effect=ends))
     for sentence in ("时间过长", "读不下"):
@@ -190,7 +190,7 @@ def test_xlsx_sheet_keeps_values_errors_hidden_rows_and_merged_cells(sheets_of):
 DAY = {"d": "2026-07-01"}
 
 
-def test_date_cell_keeps_its_time_and_flags_a_format_without_year_or_day(sheets_of):
+def test_date_cell_keeps_its_time_and_is_flagged_if_its_format_hides_the_year_or_day(sheets_of):
     cases = [
         ("07-01", "yyyy-m", DAY | {"dayless": True}),
         ("07-02", "yyyy-m", {"d": "2026-07-02"}),
@@ -223,7 +223,7 @@ ODS = """<x><date-style name="md"><day/></date-style><date-style name="ym"><year
 <table-cell style-name="d" value-type="date" date-value="2026-07-02" number-columns-repeated="2"/></table-row></table></x>"""
 
 
-def test_ods_sheet_keeps_values_and_hidden_merged_and_struck_cells(sheets_of):
+def test_ods_reader_returns_the_values_and_marks_hidden_or_merged_or_struck_cells(sheets_of):
     hidden, sheet = sheets_of(open_document("spreadsheet", ODS))
     days = [DAY | {"yearless": True}, DAY | {"dayless": True}, *[{"d": "2026-07-02"}] * 2]
     assert sheet.rows == [[1, True, ["甲乙\n丙", None, 1.5, {"e": "#N/A"}]], [5, False, days], [6, False, days]]
@@ -232,7 +232,7 @@ def test_ods_sheet_keeps_values_and_hidden_merged_and_struck_cells(sheets_of):
 
 
 @pytest.mark.parametrize("name", ["one-list.ods", "one-list.xls", "one-list.xlsx", "lecturers-in-word.docx"])
-def test_row_sheet_and_size_limits_apply_to_every_file_format(monkeypatch, name):
+def test_limits_on_rows_and_sheets_apply_to_every_import_file_format(monkeypatch, name):
     read = partial(unpack, LISTS / name, name)
     whole, *others = read()
     monkeypatch.setattr(unpacking, "SHEETS_MOST", len(others) + 1)

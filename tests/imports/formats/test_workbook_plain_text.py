@@ -33,7 +33,7 @@ def test_csv_can_be_separated_by_tabs_or_semicolons():
     assert rows("内容\t分值\n水,电,气,路都通\t10".encode())[1] == (2, ["水,电,气,路都通", "10"])
 
 
-def test_csv_values_are_unwrapped_and_converted_like_excel_cells():
+def test_csv_values_are_converted_to_the_types_of_excel_cells():
     days = "2026-07-01 00:00:00,2026/7/1 0:00,2026-07-01 09:30"
     assert rows(f"'13900000001,=\"0757\",{days},TRUE,#N/A,'七一'走访,1972.1".encode())[0][1] == [
         "13900000001",

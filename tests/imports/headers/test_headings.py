@@ -13,7 +13,7 @@ def doubts(importer, text, **options):
     return {heading.word: heading.likely_key or heading.question for heading in headings if heading.is_doubtful}
 
 
-def test_heading_has_its_position_samples_and_possible_meanings():
+def test_column_heading_records_its_position_sample_values_and_possible_meanings():
     tables = tables_of(MembersImporter, "名册|姓名 性别 组织|陆金 女 甲|陆银 _ 乙|陆铜 男 丙")
     assert tables.headings["性别"] == ("性别", "sex", False, "", "女、男", "B", "", (), "东一", 2)
     assert tables.rows[0].values["branch"] == "", "so that the sheet does not name the branch meanwhile"
@@ -31,7 +31,7 @@ def test_heading_has_its_position_samples_and_possible_meanings():
     )
 
 
-def test_import_asks_once_about_each_unclear_branch_or_party_date_column():
+def test_import_asks_about_headers_that_might_mean_the_branch_or_a_party_date():
     assert doubts(
         MembersImporter, "姓名 性别 支部（村）情况 单位 发展为预备党员的日子 预备期满|陆金 女 甲 乙 丙 丁"
     ) == {"支部（村）情况": "branch", "发展为预备党员的日子": "joined", "预备期满": "confirmed"}
@@ -41,7 +41,7 @@ def test_import_asks_once_about_each_unclear_branch_or_party_date_column():
     assert doubts(MembersImporter, sheet) == {"转正 支部": "branch"}
 
 
-def test_unknown_columns_with_data_are_proposed_for_a_missing_column():
+def test_import_suggests_unrecognised_columns_when_a_required_column_is_missing():
     text = "序号 住址 状态 空栏 组织 甲栏 性别 乙栏|1 _ 正常 _ 东一 陆金 女 丙|2 三巷"
     assert doubts(MembersImporter, text) == {"组织": "branch", "甲栏": "哪一列是姓名？", "乙栏": "哪一列是姓名？"}
     assert doubts(MembersImporter, text, columns={"乙栏": ""}) == {"组织": "branch", "甲栏": "name"}
@@ -53,7 +53,7 @@ def test_unknown_columns_with_data_are_proposed_for_a_missing_column():
     assert doubts(EventsImporter, "日期 备注 甲栏|3月5日 丙 植树") == {"甲栏": "title"}
 
 
-def test_no_column_is_proposed_for_a_value_that_is_known_or_can_be_asked_for():
+def test_import_suggests_no_column_for_a_field_that_it_can_fill_in_another_way():
     assert doubts(PostsImporter, "姓名 职务 主持人 甲栏|陆金 书记 陆银 丙") == {"甲栏": "unit"}
     assert doubts(PostsImporter, "单位：东一|姓名 职务 甲栏|陆金 书记 丙") == {}
     assert doubts(PostsImporter, "姓名 职务 甲栏|东一党支部|陆金 书记 丙") == {}

@@ -10,7 +10,7 @@ from xiqiao.members.importing.posts_importer import PostsImporter
 from xiqiao.organisation.importing.importer import UnitsImporter
 
 
-def test_unsupported_layout_is_reported_by_name():
+def test_unsupported_sheet_layout_gives_a_warning_that_describes_it():
     for importer, text, words in [
         (MembersImporter, "姓名 陆金 性别 女|出生年月 1980-5 入党日期 2005-7|转正日期 2006-7 手机 1", "一张卡片"),
         (

@@ -28,7 +28,7 @@ def test_header_synonyms_are_recognised_unless_they_are_ambiguous():
     assert meanings(EventsImporter, "开始年月 （活动）") == "- -"
 
 
-def test_upper_header_level_can_rule_out_a_column_meaning():
+def test_column_is_not_matched_if_the_header_above_it_changes_its_meaning():
     assert meanings(MembersImporter, "配偶/姓名 转正/支部 联系方式/支部 其他/备注") == "- - branch note"
     assert meanings(PostsImporter, "书记/姓名") == "name"
     assert meanings(EventsImporter, "负责人/单位 安排/负责人") == "- contact"
@@ -42,7 +42,7 @@ def test_fallback_header_is_used_only_for_a_missing_column():
     assert meanings(EventsImporter, "时间 活动", {"时间": "start"}) == "start title"
 
 
-def test_user_answer_overrides_header_matching():
+def test_column_meaning_chosen_by_the_user_overrides_header_matching():
     answers = {"大 名": "name", "性别": "", "手机": ROW_STATE, "党籍状态": "note"}
     assert meanings(MembersImporter, "姓名 大名 性别 手机 党籍/状态", answers) == "- name - - note"
     headers = HeaderMatcher(MembersImporter.columns, answers)

@@ -11,7 +11,7 @@ def stored(sheet, importer=MembersImporter):
     return [cells for _, _, cells in without_private_data(sheet, HeaderMatcher(importer.columns, {})).rows]
 
 
-def test_no_address_is_stored_however_it_is_written():
+def test_imported_home_address_is_not_stored_whatever_its_column_is_called():
     for header in ["家庭住址", "住\u3000址", "通讯地址", "现居住地", "居住地", "常住地址", "家庭详细地址", "户口地址"]:
         for others in ("姓名 性别", "甲 乙"):
             assert "三巷" not in str(stored(raw_sheet(f"{others} {header}|陆金 女 现住址：三巷5号"))), (others, header)

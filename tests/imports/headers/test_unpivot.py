@@ -16,7 +16,7 @@ def melted(importer, text, merged=""):
     return "" if rows == sheet.rows else "|".join(" ".join(filter(None, cells)) for _, _, cells in rows)
 
 
-def test_unpivot_makes_a_row_of_each_filled_cell_under_a_value_header():
+def test_unpivot_creates_one_row_for_each_filled_cell_of_a_cross_table():
     assert (
         melted(PostsImporter, "班子|支部 书记姓名 委员|东一 陆金 陆银|东二 空缺 陆铜|东三 — √", "A1:C1")
         == "班子|支部 姓名 职务|东一 陆金 书记|东一 陆银 委员|东二 陆铜 委员|东三 委员"
@@ -53,7 +53,7 @@ def test_unpivot_finds_value_headers_below_another_header_row_or_a_remark():
     )
 
 
-def test_table_whose_headers_only_resemble_values_is_not_unpivoted():
+def test_table_that_only_resembles_a_cross_table_is_not_unpivoted():
     assert not melted(EventsImporter, "月份 活动一|1月 植树")
     assert not melted(EventsImporter, "月份 党课|1月 党史")
     assert not melted(EventsImporter, "月份 活动 地点1 地点2|1月 植树 甲 乙")
@@ -90,7 +90,7 @@ def test_full_width_merged_cell_also_spans_the_unpivoted_columns():
     ]
 
 
-def test_unpivot_accepts_merged_headers_and_years_as_values(app):
+def test_unpivot_supports_merged_headers_and_one_column_per_year(app):
     assert (
         melted(PostsImporter, "支部 书记 _ 委员|_ 姓名 电话 姓名 电话|东一 陆金 1 陆银 2", "A1:A2 B1:C1 D1:E1")
         == "支部 书记 委员|电话 姓名 职务|东一 1 陆金 书记|东一 2 陆银 委员"

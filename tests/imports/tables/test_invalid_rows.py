@@ -27,7 +27,7 @@ def test_row_excluded_by_its_state_column_gets_exactly_one_finding():
     ]
 
 
-def test_departure_word_excludes_a_row_unless_its_column_is_ignored():
+def test_row_saying_that_a_member_left_is_not_imported_unless_that_column_is_ignored():
     text = "姓名 性别 配偶情况 其他（选填） 学历|陆金 女 已去世 _ 已转出|陆银 女 _ 退休，已去世|陆铜 女 _ _ _ 已除名"
     tables = tables_of(MembersImporter, text, columns={"学历": ""})
     assert lines_read(tables) == [
@@ -44,7 +44,7 @@ def test_departure_word_excludes_a_row_unless_its_column_is_ignored():
     assert not tables_of(PostsImporter, "单位 姓名 职务 备注|东一 陆金 书记 已免职").rows[0].is_sound
 
 
-def test_departure_word_turns_only_a_doubtful_column_into_a_state_column():
+def test_unclear_column_becomes_a_state_column_if_it_says_that_a_member_left():
     tables = tables_of(MembersImporter, raw_sheet("姓名 性别 备注 组织|陆金 女 已去世 已转出|陆银 女", "D2:D3"))
     assert [(heading.key, heading.is_doubtful) for heading in tables.headings.values()][2:] == [
         ("note", False),
@@ -53,7 +53,7 @@ def test_departure_word_turns_only_a_doubtful_column_into_a_state_column():
     assert [len(row.findings) for row in tables.rows] == [2, 1]
 
 
-def test_value_not_started_is_accepted_only_in_a_state_column():
+def test_event_marked_as_not_started_is_imported_only_if_the_mark_is_in_a_state_column():
     text = (
         "标题 日期 状态 备注 完成情况|甲 2027-3-1 未开始|乙 2027-3-2 已取消|丙 2027-3-3 _ 未开始|丁 2027-3-4 _ _ 未开始"
     )

@@ -29,7 +29,7 @@ def test_headerless_sheet_gives_a_warning_only_if_no_other_sheet_has_the_list():
     ] == [NOTE, WARNING]
 
 
-def test_shared_heading_refers_to_its_first_sheet_or_to_the_sheet_where_it_excludes_rows():
+def test_header_shared_by_several_sheets_points_to_the_sheet_where_it_excludes_rows():
     first = raw_sheet("性别 手机|女 1", name="甲")
     second = raw_sheet("姓名 性别 其他|陆金 女 退休", name="乙")
     third = raw_sheet("姓名 性别 其他|陆银 女 已转出", name="丙")

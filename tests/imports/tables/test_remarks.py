@@ -18,7 +18,7 @@ OTHERS = """随子女去广州住了 上山了 见马克思去了 桂城 归桂�
 户口迁广州 在桂城过组织生活 已报桂城街道 百年归老 不知去向 人在大沥支部 关系待转 长眠 村里说没这个人 入党积极分子 群众 低保户，上山了"""
 
 
-def test_only_unusual_remarks_are_doubtful():
+def test_only_unusual_remarks_in_an_imported_list_are_flagged():
     assert [remark for remark in ORDINARY.split() if find_doubtful_remark(remark, is_remark=True)] == []
     assert [remark for remark in OTHERS.split() if not find_doubtful_remark(remark, is_remark=True)] == []
 
@@ -36,7 +36,7 @@ def test_remark_after_a_name_in_the_same_cell_is_detected():
     ]
 
 
-def test_cell_outside_a_remark_column_is_doubtful_only_if_it_has_a_departure_word():
+def test_cell_outside_a_remark_column_is_flagged_only_if_it_suggests_that_a_member_left():
     cells = ["桂城", "去了 广州", "退休\n待接收", "走访", "没有"]
     assert [find_doubtful_remark(cell, is_remark=False) for cell in cells] == ["", "去了广州", "退休\n待接收", "", ""]
     assert find_doubtful_remark("退休\n桂城", is_remark=True)

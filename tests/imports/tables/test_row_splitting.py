@@ -36,7 +36,7 @@ def test_phones_in_one_cell_are_split_only_if_each_person_has_one():
     ]
 
 
-def test_extra_cell_is_split_among_people_only_if_it_has_one_line_per_person():
+def test_cell_shared_by_several_people_is_split_only_if_it_has_one_line_per_person():
     def bases(names, basis):
         tables = tables_of(PostsImporter, f"单位 姓名 职务 依据|东一 {names} 委员 {basis}")
         return [row.values["basis"] for row in tables.rows]

@@ -49,7 +49,7 @@ def test_names_totals_and_long_remarks_are_not_section_headings():
     ]
 
 
-def test_unrecognised_section_heading_is_appended_to_the_unit_above():
+def test_unrecognised_section_heading_is_appended_to_the_previous_branch_name():
     text = "姓名 性别|退休人员|东一党支部|第一小组|其他人员|在册党员|陆金 女|一、东二|2026年|陆银 女|以下空白"
     assert headings(MembersImporter, text) == [
         "3 branch=东一党支部",
@@ -64,7 +64,7 @@ def test_unrecognised_section_heading_is_appended_to_the_unit_above():
     ]
 
 
-def test_section_heading_in_an_event_list_must_be_merged_or_replace_a_missing_column():
+def test_lone_branch_name_in_an_event_list_is_a_section_heading_only_if_unambiguous():
     text = "活动 日期|东一党支部|植树 3月5日|第二季度|慰问群众|走访 4月5日|读书 5月5日"
     assert headings(EventsImporter, text, "A4:B4") == ["2 organiser=东一党支部"]
     text = "支部 活动 日期|东一党支部|_ 植树 3月5日|东二党支部|慰问群众"
@@ -73,7 +73,7 @@ def test_section_heading_in_an_event_list_must_be_merged_or_replace_a_missing_co
     assert headings(EventsImporter, "活动 日期|东一党支部|东二党支部|植树 3月5日") == []
 
 
-def test_section_heading_fills_empty_cells_until_a_higher_heading():
+def test_section_heading_supplies_the_branch_or_group_of_the_rows_below_it():
     text = "姓名 性别 支部|东一党支部|第一小组|陆金 女 西一|陆银 女|东二党支部|陆铜 女"
     assert reading(MembersImporter, text) == [
         "4 name=陆金 sex=female branch=西一 group=第一小组",
@@ -95,7 +95,7 @@ def test_section_heading_fills_empty_cells_until_a_higher_heading():
     assert (lines_read(tables), tables.headings[SECTIONS].key) == (["3 name=陆金 sex=female"], "")
 
 
-def test_former_members_subsection_ends_at_the_next_branch_but_a_top_section_does_not():
+def test_section_of_former_members_ends_at_the_next_branch_only_if_nested_in_a_branch():
     for text, expected in {
         "已转出党员名单|姓名 性别|东一党支部|陆金 女|东二党支部|陆银 女": [False, False],
         "党员名册|已转出党员|姓名 性别|陆金 女|东二党支部|陆银 女": [False, False],

@@ -66,7 +66,7 @@ def test_cell_gets_one_finding_if_it_is_invalid_corrected_or_empty():
     ]
 
 
-def test_rows_without_a_party_post_are_skipped_and_a_warning_lists_other_posts():
+def test_post_import_skips_non_party_posts_and_names_them_in_a_warning():
     assert reading(
         PostsImporter, "单位 姓名 职务|东一 陆金|东一 陆银 村主任|东一 陆铜 村主任|东一 陆铁 团支部书记"
     ) == [
@@ -90,7 +90,7 @@ def test_question_about_ambiguous_cells_can_be_answered_for_all_rows_or_row_by_r
     assert reading(MembersImporter, sheet, answers=answers) == ["2 name=陆金 sex=female birth=1972-01"]
 
 
-def test_missing_value_is_asked_for_unless_the_row_has_an_invalid_cell():
+def test_import_asks_for_a_missing_value_unless_the_row_has_an_invalid_cell():
     text, question = "姓名 备注|陆金 退休|陆银 已转出|陆3 退休", question_for_all("性别")
     assert reading(MembersImporter, text) == [
         "2 name=陆金 note=退休",
@@ -125,7 +125,7 @@ def test_meeting_kind_is_read_from_the_prefix_of_its_topic():
     ]
 
 
-def test_bare_day_gets_its_month_from_the_month_column_a_heading_or_the_title():
+def test_imported_day_without_a_month_takes_the_month_from_elsewhere_in_the_sheet():
     text = "2026年3月活动安排|月份 标题 日期 结束日期|_ 甲 5 7日|4月份 乙 6日|5 丙 待定|2027年1月|_ 丁 7日|二月|_ 戊 8日|_ 己 6月9日"
     assert reading(EventsImporter, text) == [
         "3 title=甲 day=2026-03-05 last_day=2026-03-07",
@@ -149,7 +149,7 @@ def test_yearless_date_gets_its_year_from_the_title_sheet_name_or_upload():
     assert day("计划", "4月", None) == FindingKind.NO_YEAR
 
 
-def test_yearless_excel_date_uses_its_stored_year_only_as_a_fallback():
+def test_excel_date_shown_without_a_year_keeps_its_stored_year_unless_another_is_given():
     rows = [(1, False, ["标题", "日期"]), (2, False, ["植树", {"d": "2026-03-05", "yearless": True}])]
     for year in (None, 2027):
         assert reading(EventsImporter, raw_sheet("", rows=rows), year=year) == [
@@ -157,7 +157,7 @@ def test_yearless_excel_date_uses_its_stored_year_only_as_a_fallback():
         ]
 
 
-def test_row_title_falls_back_from_name_to_unit_to_invalid_cell_to_row_number():
+def test_title_of_an_imported_row_is_the_first_available_value_that_identifies_it():
     values = {"unit": "丁", "title": "丙", "short_name": "乙", "name": "甲"}
     row = Row("东一", 7, values, [RowFinding(ERROR, "东一"), RowFinding(ERROR, "东一", cell_text="戊")])
     for key in reversed([*values]):

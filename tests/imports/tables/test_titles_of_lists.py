@@ -66,7 +66,7 @@ def test_title_supplies_the_month_only_if_it_names_exactly_one_month():
     assert [*map(month_heading, table("_ 十一月份|2027年二月|1月 植树|1月计划"))] == ["11月", "2月", "", ""]
 
 
-def test_labelled_value_overrides_title_sheet_and_file_name():
+def test_unit_labelled_above_a_table_overrides_the_unit_in_its_title_or_sheet_name():
     def values(titles, sheet="表", file="表"):
         missing = [column for column in RegisterImporter.columns if column.is_required]
         return values_in_titles(titles.split(), sheet=sheet, file=file, missing=missing)
@@ -108,7 +108,7 @@ def test_year_in_the_title_overrides_the_year_in_the_upload_form(take_in):
     assert (batch.day.year, row.changed["完成时限"][1]) == (2025, "2025年12月31日")
 
 
-def test_rows_below_a_new_heading_never_join_the_branch_above(take_in):
+def test_members_listed_under_a_new_heading_are_not_imported_into_the_previous_branch(take_in):
     """A heading names its branch, or the clerk is asked which it is."""
     named = "东二党支部2人|东二党支部 书记：谭永福|党支部名称：东二|东二经济社党支部：2人|东二党支部（书记：谭永福，党员12名）"
     asked = "离退休人员|其他|外出务工|以下为借调人员|2026年新来的"
