@@ -49,7 +49,7 @@ def test_desk_shows_one_pending_matter_by_title_and_several_as_a_count(visitor, 
     assert "待受理：东一" in visitor("zhou").open("/"), "the office holds a direct report"
 
 
-def test_desk_asks_to_call_a_reporter_until_the_answer_is_rated(visitor, in_db):
+def test_desk_reminds_the_village_to_phone_a_reporter_until_the_answer_is_rated(visitor, in_db):
     wen = visitor("wen")
     of_branch = in_db(lambda: done(accepted(reported(), unit("东一")), by="feng").id)
     in_db(lambda: (answered(phone=""), answered(account=account("hebo"))))

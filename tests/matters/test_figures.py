@@ -108,7 +108,7 @@ def test_late_matter_counts_as_late_however_it_ends(way):
     assert answered_in_time([village], ago(30), soon(30)).get(village.id, (0, 0))[:2] == counted
 
 
-def test_on_time_evidence_names_the_last_step_that_missed_its_deadline():
+def test_evidence_for_the_on_time_rate_shows_the_last_late_step_of_each_report():
     done(accepted(days_later(reported(), 20)))
     dropped(days_later(accepted(days_later(reported(), 20)), 20))
     joined(taken(20), taken())

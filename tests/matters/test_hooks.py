@@ -17,7 +17,7 @@ pytestmark = pytest.mark.usefixtures("context")
 
 
 @pytest.mark.both_engines
-def test_merger_moves_open_matters_and_leaves_finished_ones():
+def test_unit_merger_moves_only_open_matters_to_the_successor():
     old, new = branch("西二"), unit("西一")
     own = reported(at="西二").id
     held = accepted(reported(at="西一"), to=old, by="lin").id
@@ -33,7 +33,7 @@ def test_merger_moves_open_matters_and_leaves_finished_ones():
     assert paused.unit == paused.holder == paused.responsible == new
 
 
-def test_merger_returns_direct_reports_about_the_merged_village_to_the_town():
+def test_town_takes_back_a_direct_report_if_its_village_merges_with_the_handling_unit():
     """The neighbours had it to do, and are one with the village now: open or done, it is the town's again."""
     village, neighbours = unit("樵泰社区"), unit("山根社区")
     past = {"at": "樵泰社区", "is_direct": True}

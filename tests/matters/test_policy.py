@@ -56,7 +56,7 @@ def test_matter_permissions_match_the_expected_table(context, person):
     policy.check(TABLE, things, person)
 
 
-def test_visible_matters_agrees_with_read_matter_for_successors_and_parents(context, person):
+def test_query_for_visible_matters_agrees_with_the_read_permission_after_a_merger(context, person):
     matters = {
         dropped(reported(at="东二")),
         held := dropped(accepted(reported(at="樵东村"), unit("东二"))),

@@ -117,7 +117,7 @@ def test_search_ranks_matters_by_title_match_then_open_state_then_recency(app, p
 
 
 @pytest.mark.both_engines
-def test_matter_list_search_matches_holder_and_answer_but_not_punctuation(context, person):
+def test_matter_list_can_be_searched_by_handling_unit_or_answer_text(context, person):
     matter = done(accepted(reported()), "换了灯泡")
     for words, expected in (("樵东村", [matter]), ("灯泡 井盖", []), ("灯泡", [matter]), ("？？", [])):
         assert listed(person("lin"), words) == expected, words
@@ -143,7 +143,7 @@ def test_phones_and_rating_texts_are_not_indexed_even_after_an_undo(context):
 
 
 @pytest.mark.both_engines
-def test_search_verify_reports_missing_and_outdated_matters(app, in_db):
+def test_search_verify_command_detects_matters_missing_or_outdated_in_the_index(app, in_db):
     with in_db:
         db.session.execute(delete(SearchRow).where(SearchRow.passage_id == reported().passage_id))
         reported().title = "别的"

@@ -48,7 +48,7 @@ SMALL = [("受理", NO, 1), ("交办", FREELY, 0), ("办理", FREELY, 5), ("答�
         (5, [], None),
     ],
 )
-def test_available_steps_and_deadline_follow_the_progress(count, now, due):
+def test_available_steps_and_deadline_of_a_matter_depend_on_its_completed_steps(count, now, due):
     steps = way(*((*step, number < count) for number, step in enumerate(SMALL)))
     assert [step.name for step in steps_now(steps)] == now
     found = deadline_of(steps, FRIDAY, NO_NOTICES)
@@ -67,7 +67,7 @@ def test_available_steps_and_deadline_follow_the_progress(count, now, due):
         (NO_LIMIT, None, None),
     ],
 )
-def test_countdown_gives_the_lamp_label_and_the_time_left(due, lamp, words):
+def test_matter_countdown_shows_an_urgency_label_and_the_time_left(due, lamp, words):
     countdown = Countdown(FRIDAY, MONDAY, NO_NOTICES)
     matter = Matter(state=MatterState.OPEN, due_on=due)
     found = countdown.lamp(matter)
@@ -105,7 +105,7 @@ FOUR = ("voting.village_proposal", "voting.village_consultation", "voting.villag
         (Track.COOPERATIVE, decided("text", "notice", "notice"), ["村党组织审议", "户代表会议决议"]),
     ],
 )
-def test_omitted_step_names_are_the_required_steps_that_a_decision_lacks(track, way, left_out):
+def test_required_steps_missing_from_a_decision_are_listed_as_omitted(track, way, left_out):
     assert omitted_step_names(track, way) == left_out
 
 
@@ -130,7 +130,7 @@ def test_every_allowed_combination_of_meetings_completes_a_decision():
             assert not omitted_step_names(track, decided(*votes, "notice", "notice")), votes
 
 
-def test_history_lists_steps_in_the_order_of_entry():
+def test_matter_history_shows_steps_in_the_order_in_which_they_were_entered():
     steps = way(*((*step, True) for step in SMALL))
     for step in steps:
         step.entered_at = MONDAY if step.name == "受理" else FRIDAY
@@ -177,7 +177,7 @@ def test_date_of_an_undone_step_is_proposed_when_the_step_is_entered_again():
     assert proposed_day(matter, step, MONDAY) == MONDAY, "it was done again since"
 
 
-def test_answer_due_on_is_set_only_for_a_pending_answer_with_a_deadline():
+def test_matter_has_an_answer_due_date_only_if_a_pending_answer_has_a_deadline():
     for entry, done_on, due_on, expected in (
         ("answer", None, MONDAY, MONDAY),
         ("answer", FRIDAY, MONDAY, None),

@@ -50,7 +50,7 @@ def test_backdated_decision_starts_on_its_date_and_is_not_overdue_at_once(visito
     assert in_db(lambda: taken_back(load(1)).due_on) == due, "nor once its first step was taken back"
 
 
-def test_new_decision_needs_a_listed_item_and_is_limited_to_the_village_of_the_user(visitor, in_db):
+def test_new_decision_form_requires_a_catalogue_item_and_offers_no_other_village(visitor, in_db):
     wen, address = visitor("wen"), "/matters/new/village"
     assert "6" not in dict(wen.open(address).form(address)["choices"]["unit_id"]), "樵西村"
     assert "请选清单里的一项" in wen.fill_in(address, status=422, **POND | {"listed_as": ""})

@@ -29,7 +29,7 @@ MASKED = "请打138****0123"
         ),
     ],
 )
-def test_author_and_text_of_a_step_depend_on_the_reader(values, for_holder, for_other):
+def test_author_and_text_of_a_matter_step_are_shown_according_to_who_views_it(values, for_holder, for_other):
     step = Step(**{"entry": "text", "by_name": "何波", "by_unit": "", "text": WHOLE, **values})
     assert (HOLDER.author(step), HOLDER.step_text(step)) == for_holder
     assert (OTHER.author(step), OTHER.step_text(step)) == for_other
@@ -46,6 +46,8 @@ def test_author_and_text_of_a_step_depend_on_the_reader(values, for_holder, for_
         (HOLDER, Track.VILLAGE, False, "", "村口", (False, False, "")),
     ],
 )
-def test_reader_sees_a_full_or_masked_matter_description_or_none(reader, track, is_listed, text, place, expected):
+def test_matter_description_is_masked_or_hidden_depending_on_who_views_it(
+    reader, track, is_listed, text, place, expected
+):
     matter = Matter(track=track, text=text, place=place, responsible=Unit() if is_listed else None)
     assert (reader.has_report(matter), reader.has_content(matter), reader.description(matter)) == expected

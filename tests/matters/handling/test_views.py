@@ -35,7 +35,7 @@ from xiqiao.matters.models import Track
 from xiqiao.matters.steps import steps_now
 
 
-def test_rating_taken_by_phone_finishes_a_report_and_cannot_predate_the_answer(visitor, in_db):
+def test_report_is_finished_when_staff_enter_the_rating_of_its_reporter(visitor, in_db):
     key, wen = in_db(lambda: answered().id), visitor("wen")
     assert "换好了。" in unfolded(wen.open(f"/matters/{key}")), "what one asks about on the phone"
     assert "早于上一步" in enter(wen, key, status=422, satisfaction="satisfied", on=ago(1))
@@ -55,7 +55,7 @@ def test_receipt_of_a_reopened_report_labels_the_old_answer_as_previous(visitor,
     assert "还是要办" not in words, "the reason is written for the handlers"
 
 
-def test_the_timeline_lists_every_done_step_with_its_tally(visitor, in_db):
+def test_matter_timeline_shows_each_completed_step_with_its_vote_counts(visitor, in_db):
     page = visitor("wen").open(f"/matters/{in_db(lambda: consulted().id)}")
     assert re.findall(r"<strong>([^<]+)</strong>\s*<span class=.gist.>通过：赞成", page.html) == [
         "党组织提议",
@@ -104,7 +104,7 @@ def test_corrected_title_leaves_no_trace_of_the_old_one_in_search_or_log(visitor
     assert "李秀英" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
 
 
-def test_dropped_matter_has_no_step_form_and_echoes_text_from_a_stale_page(visitor, in_db):
+def test_page_of_a_dropped_matter_has_no_form_for_the_next_step(visitor, in_db):
     lin = visitor("lin")
     for prepare, field in (
         (reported, "title"),
@@ -120,7 +120,7 @@ def test_dropped_matter_has_no_step_form_and_echoes_text_from_a_stale_page(visit
     assert "这件事不再办理" in visitor("wen").post(f"{action}/record", on=today())
 
 
-def test_wrong_answer_can_be_undone_only_by_the_unit_that_gave_it(visitor, in_db):
+def test_answer_to_a_report_can_be_undone_only_by_the_unit_that_gave_it(visitor, in_db):
     receipt = in_db(lambda: receipt_url(done(accepted(reported(), unit("东一")), "下水道通了。", by="feng")))
     feng, wen, address = visitor("feng"), visitor("wen"), "/matters/1/taking-back"
     assert [address in person.open("/matters/1") for person in (feng, wen)] == [True, False]
@@ -159,7 +159,7 @@ def test_village_can_see_the_reporter_of_a_report_assigned_from_another_village(
     assert "樵西村，待答复" in jie.open("/matters")
 
 
-def test_text_sent_for_a_finished_step_is_echoed_but_does_not_fill_the_next_form(visitor, in_db):
+def test_text_submitted_for_a_finished_step_does_not_prefill_the_form_of_the_next_step(visitor, in_db):
     key, wen, liang = in_db(lambda: begun().id), visitor("wen"), visitor("liang")
     action, old_page = step_url(in_db, key), liang.open(f"/matters/{key}")
     figures = {"entitled": "5", "present": "5", "in_favour": "5"}
@@ -174,7 +174,7 @@ def test_text_sent_for_a_finished_step_is_echoed_but_does_not_fill_the_next_form
             assert words in late
 
 
-def test_posting_a_notice_twice_keeps_the_first_text_and_echoes_the_second(visitor, in_db):
+def test_submitting_a_public_notice_again_does_not_overwrite_its_text(visitor, in_db):
     key, wen = in_db(lambda: posted(funded()).id), visitor("wen")
     action, version = step_url(in_db, key), in_db(lambda: load(key).version)
     for drawn_from in (version - 1, version):
@@ -215,7 +215,7 @@ def test_stale_form_does_not_reveal_the_text_of_an_objection(visitor, in_db, mat
     assert "/return" not in wen.open(f"/matters/{matter}")
 
 
-def test_ending_a_notice_before_its_last_day_needs_a_reason(visitor, in_db):
+def test_reason_is_required_to_end_a_public_notice_early(visitor, in_db):
     key = in_db(lambda: funded().id)
     wen = visitor("wen")
     assert "还在公开" in enter(wen, key, status=422, where="公开栏", remark="无")
@@ -228,7 +228,7 @@ def test_ending_a_notice_before_its_last_day_needs_a_reason(visitor, in_db):
     enter(wen, key, remark="无")  # on its last day without a reason
 
 
-def test_only_the_holder_of_a_report_changes_its_files(visitor, in_db, matter):
+def test_only_the_unit_handling_a_report_can_change_its_attachments(visitor, in_db, matter):
     in_db(lambda: accepted(load(matter), unit("东一")))
     feng, wen, page = visitor("feng"), visitor("wen"), f"/matters/{matter}"
     feng.fill_in(page, f"{page}/files", file=(io.BytesIO(b"%PDF-1.4"), "勘查表.pdf"))
@@ -260,7 +260,7 @@ def test_text_entered_with_each_action_appears_on_the_matter_page(visitor, in_db
     assert in_db(lambda: sum(step.more_days for step in load(1).steps)) == 2
 
 
-def test_text_step_stores_its_entered_date(lin, in_db):
+def test_matter_step_is_saved_with_the_text_and_date_that_the_user_entered(lin, in_db):
     in_db(lambda: begun(Track.FUNDED))
     enter(lin, 1, text="十户提出", on=ago(2))
     assert in_db(lambda: (load(1).steps[0].text, load(1).since)) == ("十户提出", ago(2))

@@ -37,7 +37,7 @@ def station(in_db):
     return f"/s/{in_db(code_of)}"
 
 
-def test_station_form_exists_only_while_enabled_and_the_station_is_open(visitor, in_db):
+def test_public_report_form_is_available_only_if_enabled_and_its_station_is_open(visitor, in_db):
     villager, path = visitor(), f"/s/{in_db(code_of)}"
     villager.open(path, status=404)
     villager.post(f"{path}/photographs", status=404)
@@ -106,7 +106,7 @@ def test_report_photograph_is_visible_only_to_the_holder_until_released(visitor,
     ji.open(file, status=404)
 
 
-def test_station_form_refuses_bots_and_reports_over_its_daily_limit(visitor, in_db, station, monkeypatch):
+def test_public_report_form_refuses_spam_and_enforces_a_daily_limit(visitor, in_db, station, monkeypatch):
     """After a storm a whole village reports from the one address of its mobile network."""
     monkeypatch.setattr("xiqiao.matters.reports.actions.REPORTS_A_DAY", 3)
     villager = visitor()
@@ -154,7 +154,7 @@ def test_objection_to_a_dropped_report_can_be_decided_only_by_the_office(visitor
     assert f"{receipt}/rating" not in told
 
 
-def test_the_form_and_the_receipt_work_on_the_outward_server(app, visitor, in_db, station):
+def test_report_form_and_receipt_page_work_on_the_public_server(app, visitor, in_db, station):
     app.config["OUTWARD"] = True
     villager = visitor()
     sent = villager.fill_in(station, text="井盖松了", is_direct="y")

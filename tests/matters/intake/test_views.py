@@ -12,7 +12,7 @@ from xiqiao.matters.reports.actions import reporter_account
 from xiqiao.matters.reports.photographs import photograph_values
 
 
-def test_report_unit_falls_back_from_member_branch_to_account_unit_to_town(visitor, in_db):
+def test_new_report_is_filed_under_the_branch_or_unit_of_its_sender_or_else_the_town(visitor, in_db):
     with in_db:
         account("hebo").unit = unit("西一")
         account("axi").unit = None
@@ -46,7 +46,7 @@ def test_report_sent_under_another_name_stays_linked_to_the_account_that_sent_it
         )
 
 
-def test_invalid_form_keeps_earlier_photographs_and_asks_again_for_new_ones(app):
+def test_report_form_with_errors_keeps_the_photographs_that_were_already_uploaded(app):
     received = [Received(name, "坏" not in name) for name in ("早", "早坏", "晚", "晚坏")]
     with app.test_request_context(method="POST", data={"photo-sent": ["a", "b"]}):
         values = photograph_values(received, "")

@@ -116,14 +116,14 @@ def test_default_tracks_have_the_expected_holders_deadlines_and_skip_rules(conte
         assert ", ".join(rows).replace(" no", "") == steps
 
 
-def test_public_decisions_of_village_and_cooperative_are_listed_newest_first(context):
+def test_public_decision_list_includes_cooperatives_and_shows_the_newest_first(context):
     decisions = [begun(Track.COOPERATIVE, at="东二", listed_as="社1"), begun()]
     for days, matter in enumerate(decisions):
         matter.state, matter.ended_on = MatterState.DONE, ago(days)
     assert db.session.scalars(public_decisions(unit("东一"))).all() == decisions
 
 
-def test_notice_ended_early_prints_its_actual_dates(context):
+def test_public_notice_that_ended_early_is_printed_with_its_actual_dates(context):
     matter = begun()
     step = matter.steps[4]
     step.since, step.done_on, step.until, step.entered_at = ago(3), ago(2), ago(1), now()
@@ -148,5 +148,5 @@ def test_printed_decision_form_names_each_kind_of_meeting(context):
         assert f"会议形式：{name}\n参会人员：应到　　人" in form_papers(matter)[0].blocks[1].text
 
 
-def test_town_publishes_under_the_full_name_of_its_committee(context):
+def test_publisher_name_for_the_town_is_the_full_name_of_its_party_committee(context):
     assert publisher(unit("西樵镇")) == "中共西樵镇委员会"

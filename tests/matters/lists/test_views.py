@@ -133,7 +133,7 @@ def test_receipt_is_not_shown_to_staff_who_report_on_behalf_of_a_caller(visitor)
         assert reporter.fill_in("/matters/new", text="没有凳子", **fields).location.split("/")[1] == page
 
 
-def test_clerk_can_report_for_a_caller_if_the_branch_has_no_groups(visitor, in_db, monkeypatch):
+def test_clerk_of_a_branch_without_groups_can_enter_a_report_for_a_caller(visitor, in_db, monkeypatch):
     monkeypatch.setattr("xiqiao.matters.own_units.units_to_record_for", lambda _: [unit("东一")])
     visitor("feng").fill_in("/matters/new", text="井盖松了", name="佘赛花")
     assert in_db(lambda: (load(1).origin, load(1).report.phone)) == (MatterOrigin.CALL, "")

@@ -127,7 +127,7 @@ def test_projects_are_sorted_by_number_and_milestones_by_date(person):
     assert (first.stage, [step.name for step in snapshots[0].milestones]) == ("勘查", ["勘查", "完工验收"])
 
 
-def test_plan_is_refused_if_it_has_invalid_dates_or_is_changed_without_a_reason():
+def test_project_plan_is_refused_if_it_has_invalid_dates_or_is_changed_without_a_reason():
     project = chosen()
     assert "早于开始日期" in refusal(plan, project, [], last=-1)
     plan(project, [], last=0, reason="")
@@ -170,7 +170,7 @@ def test_a_project_that_has_not_started_counts_as_running_in_the_bulletin():
     assert project_cells(snapshot_today(project))["来源"] == f"西樵镇村干部提议，{day(today())}"
 
 
-def test_town_signs_the_bulletin_if_the_office_has_been_dissolved():
+def test_town_committee_is_the_author_of_the_bulletin_if_the_office_is_dissolved():
     office = unit("党建办")
     office.ended_on, office.ending = today(), Ending.DISSOLVED
     assert bulletin_author() == "中共西樵镇委员会"

@@ -40,7 +40,7 @@ def projects():
     return db.session.scalars(found, execution_options={"populate_existing": True}).unique().all()
 
 
-def test_lead_unit_becomes_responsible_if_a_cell_names_several_units(context):
+def test_project_import_picks_the_lead_unit_if_several_responsible_units_are_listed(context):
     rows = [["项目名称", "责任单位", "完成时限"], ["东头路灯", "樵西村（配合）、樵泰社区（牵头）", f"{YEAR}年12月"]]
     cells = "、", "樵泰社区和樵西村", "配合：樵西村\n牵头单位：樵泰社区"
     row, other, *more = staged_rows(take_in(*rows, *([f"路灯{cell}", cell] for cell in cells)))
@@ -79,7 +79,7 @@ def test_project_list_with_a_title_and_irregular_cells_is_imported(context):
     assert not db.session.scalars(select(SearchPassage).where(SearchPassage.sitting_id.is_(None))).all()
 
 
-def test_project_imported_as_finished_before_its_deadline_ends_today(person):
+def test_imported_project_that_finished_early_gets_today_as_its_end_date(person):
     this_year = today().year
     row = [3, "长者饭堂", "养老", "樵东村", 30, f"{this_year}年1月至{this_year}年底", None, "已完成", "已开饭", None]
     begun(title="长者饭堂")  # no project
@@ -139,7 +139,7 @@ def test_exported_project_list_reimports_with_the_same_values(person):
     assert [figures_of(each) for each in after] == told
 
 
-def test_is_finished_recognises_only_words_for_full_completion():
+def test_imported_project_counts_as_finished_only_if_its_status_means_fully_complete():
     finished = "已完成 已完成100% 已完成（100%） １００％ 100%完成 1 已竣工并投入使用 全部完工。 100.0% 已验收 √ 是 已办结 提前交付 完成率100% 已投入使用 完工验收合格 如期全面完成了 项目按期完工 已通过验收 进度100%"
     running = " 未完成 基本完成 完成80% 部分完成 预计年底完成 推进中 10% 10.0% 已完成设计 待验收"
     assert list(filter(is_finished, f"{finished} {running}".split(" "))) == finished.split()
@@ -247,7 +247,7 @@ def test_parse_period_returns_the_first_and_last_day():
         ("20260615", date(2026, 6, 15)),
     ],
 )
-def test_the_end_of_a_period_takes_its_year_from_the_start(text, last):
+def test_end_date_of_a_project_period_takes_its_missing_year_from_the_start_date(text, last):
     assert parse_period(read_period(text), year=2026, today=date(2026, 5, 1))[1] == last
 
 

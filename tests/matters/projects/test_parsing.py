@@ -18,17 +18,17 @@ TODAY = date(2026, 6, 1)
         ("1,234,567.89", "1234567.89"), ("0", 0), ("10000", 10_000), ("0.5亿元", 50_000_000), ("5千", 5000), ("共人民币8百块左右", 800), ("2千万", 20_000_000),
     ],
 )  # fmt: skip
-def test_amount_of_parses_common_spellings_of_money(text, yuan):
+def test_money_amount_is_parsed_in_its_common_spellings(text, yuan):
     assert amount_of(text) == Decimal(yuan)
 
 
 @pytest.mark.parametrize("text", ["9999", "12万5千", "很多", "-3万", "1,00元", "3万-5万", "12 5万", "9" * 27])
-def test_amount_of_refuses_invalid_or_ambiguous_amounts(text):
+def test_invalid_or_ambiguous_money_amount_raises_value_error(text):
     with pytest.raises(ValueError, match=text[:20]):
         amount_of(text)
 
 
-def test_money_formats_amounts_briefly_without_rounding():
+def test_money_amount_is_formatted_compactly_without_rounding():
     for text in ("1万元", "1000元", "123456.78元", "0元", "10050元", "123.45万元"):
         assert money(amount_of(text)) == text
     assert money(None) == ""
@@ -62,7 +62,7 @@ def test_parse_milestone_keeps_the_whole_name_when_it_directly_follows_the_date(
     assert parse_milestone(f"{day}{name}", TODAY) == (date(2026, 6, 30), name)
 
 
-def test_milestone_name_starting_with_qian_may_directly_follow_the_date():
+def test_milestone_name_keeps_a_first_character_that_could_be_read_as_a_date_suffix():
     assert parse_milestone("6月30日前期设计", TODAY) == (date(2026, 6, 30), "前期设计")
 
 

@@ -90,7 +90,7 @@ def test_replanning_asks_for_the_year_if_a_date_would_fall_in_the_past(lin, in_d
 
 
 @pytest.mark.parametrize("typed_on", [date(2026, 12, 27), date(2027, 1, 5), date(2027, 7, 1)], ids=str)
-def test_plan_ending_in_2027_gets_2027_dates_whenever_it_is_typed(typed_on):
+def test_milestones_without_a_year_get_the_final_year_of_the_plan_whenever_typed(typed_on):
     plan = parse_plan(["3月 设计", "10月30日 竣工"], typed_on, since=typed_on, until=date(2027, 12, 31))
     assert plan == [(date(2027, 3, 31), "设计"), (date(2027, 10, 30), "竣工")]
 

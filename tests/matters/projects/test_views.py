@@ -219,7 +219,7 @@ def test_project_list_has_all_columns_and_no_reporter_name_or_phone(visitor, in_
     assert PHONE not in told
 
 
-def test_phone_numbers_in_project_place_and_steps_are_masked_for_read_only_users(visitor, in_db):
+def test_phone_numbers_on_a_project_page_are_masked_for_read_only_users(visitor, in_db):
     with in_db:
         project = begun(Track.PROJECT, listed_as="")
         project.place = f"村口，找{PHONE}"
@@ -268,6 +268,6 @@ def test_a_stale_form_shows_the_values_that_it_would_overwrite(visitor, in_db):
         assert next(iter(values.values())) in refused.words.partition("请对照下表")[2], act
 
 
-def test_year_page_counts_project_states_and_lists_dropped_ones_last(lin, in_db):
+def test_project_list_shows_a_count_per_state_and_puts_dropped_projects_last(lin, in_db):
     in_db(lambda: (dropped(planned(title="不办的")), planned(), planned()))
     assert re.search("推进中 2 调整 1 .*停车场.*不办的", lin.open("/projects").words)

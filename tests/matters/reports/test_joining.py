@@ -55,7 +55,7 @@ def test_direct_report_can_be_joined_only_to_another_direct_report(context, pers
     assert [accepted(reported(at="西一"), unit("樵东村"))] == similar_reports(village, person("wen")), "of one holder"
 
 
-def test_village_cannot_see_the_reporters_joined_to_its_direct_report(visitor, in_db):
+def test_village_handling_a_direct_report_cannot_see_the_reporters_of_joined_reports(visitor, in_db):
     with in_db:
         own = reported(is_direct=True)
         joined(reported(name="李伯", is_direct=True), own)
@@ -65,7 +65,7 @@ def test_village_cannot_see_the_reporters_joined_to_its_direct_report(visitor, i
     assert "李伯" in visitor("lin").post("/matters/1/reporter")
 
 
-def test_similar_reports_are_found_only_by_words_that_the_person_may_read(context, person):
+def test_search_for_similar_reports_ignores_text_that_the_user_may_not_read(context, person):
     secret = accepted(reported(text="水沟堵了，钟秀兰欠了债", place=""), to=unit("东一"), title="巷口很吵")
     asked = reported(text="钟秀兰欠了债", place="")
     assert similar_reports(asked, person("wen")) == []
@@ -85,7 +85,7 @@ def test_open_report_lists_up_to_three_similar_reports_from_the_same_place(perso
     assert not similar_reports(dropped(own), person("wen"))
 
 
-def test_likeness_is_measured_relative_to_the_shorter_text():
+def test_similarity_of_two_reports_is_measured_relative_to_the_shorter_text():
     assert [likeness(text, "村口的路灯不亮了") for text in ("路灯", "路灯坏", "路灯不亮")] == [0, 0.5, 1]
 
 

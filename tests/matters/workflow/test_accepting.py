@@ -53,7 +53,7 @@ def test_proposed_title_uses_only_words_from_the_configured_word_lists(context):
         assert proposed_title(Matter(unit=unit("东一"), text=text, place=place)) == line, (place, text)
 
 
-def test_forwarding_text_gives_issue_and_place_without_reporter_name_or_phone(context):
+def test_text_for_forwarding_a_report_omits_the_name_and_phone_of_the_reporter(context):
     matter = reported("路灯杆倒了，我是陈大妈，电话8688 1234", place="小学后门斜坡12号，１３８ 0000 9999")
     assert forwarding_text(matter) == "", "nobody has put it into words for others"
     matter = accepted(matter)
@@ -73,7 +73,7 @@ def test_forwarding_text_gives_issue_and_place_without_reporter_name_or_phone(co
     assert forwarding_text(done(matter)) == ""
 
 
-def test_rewording_keeps_the_old_text_in_history_for_decisions_but_not_reports(context):
+def test_rewording_a_matter_keeps_the_old_text_for_a_decision_but_not_for_a_report(context):
     for matter, kept in ((reported(), []), (begun(), ["五八科创园改造方案\n旧厂房改造成科创园。"])):
         for text in ("换灯", ""):
             reword(matter, "村口的路灯", text=text, edit=edit(matter))

@@ -36,7 +36,7 @@ def at_once(app, acts):
         return list(pool.map(run, acts))
 
 
-def test_no_number_is_given_out_twice(app):
+def test_matters_created_concurrently_get_different_serial_numbers(app):
     assert sorted(at_once(app, [lambda: reported().serial] * 5)) == [1, 2, 3, 4, 5]
 
 

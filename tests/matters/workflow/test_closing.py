@@ -44,7 +44,7 @@ def test_reopening_resumes_a_dropped_matter_and_restarts_a_finished_one():
     assert [step.name for step in project.steps if not step.done_on] == ["定责", "评价"]
 
 
-def test_nightly_job_closes_an_unrated_answer_after_its_deadline():
+def test_nightly_job_closes_a_matter_that_was_not_rated_by_the_deadline():
     matter, direct = answered(), reported(is_direct=True)
     matter.due_on, direct.holder = today(), unit("樵东村")
     update_open_matters(now())
@@ -57,7 +57,7 @@ def test_nightly_job_closes_an_unrated_answer_after_its_deadline():
     assert (rejected(matter).stage, matter.steps[4].text) == ("答复", "又不亮了")
 
 
-def test_pause_preserves_the_remaining_time():
+def test_time_while_a_matter_is_paused_does_not_count_toward_its_deadline():
     paused, parted = dropped(reported()), joined(reported(), reported())
     paused.since = parted.since = ago(28)
     paused.ended_on = next(step for step in parted.steps if step.done_on).done_on = ago(21)

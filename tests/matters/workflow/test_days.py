@@ -24,7 +24,7 @@ from xiqiao.matters.workflow.side_actions import extend
 pytestmark = pytest.mark.usefixtures("context")
 
 
-def test_notice_step_is_due_a_working_day_after_the_notice_period_or_after_a_late_entry():
+def test_notice_step_is_due_one_working_day_after_the_notice_period_ends():
     for days_ago in (0, 30):
         matter = posted(funded(30), days_ago=days_ago)
         until = next_step(matter.steps).until
@@ -32,7 +32,7 @@ def test_notice_step_is_due_a_working_day_after_the_notice_period_or_after_a_lat
         assert matter.due_on == add_working_days(max(until, today()), 1, known_days()).day, days_ago
 
 
-def test_no_record_or_notice_is_dated_before_the_previous_step():
+def test_meeting_or_notice_of_a_matter_cannot_be_dated_before_the_previous_step():
     matter = consulted()
     assert matter.since == ago(2), "since the vote, not since it was entered"
     assert refusal(record_begun, matter, 10) == f"日期早于上一步“两委商议”的{day(ago(2))}。"

@@ -43,7 +43,7 @@ def test_a_decision_whose_notices_ended_early_is_counted_as_incomplete():
     assert figure[2][0].endswith("缺：决议公开提前结束、实施结果公开提前结束")
 
 
-def test_decision_list_determines_the_kind_of_vote_and_the_notice_period(monkeypatch):
+def test_new_matter_takes_its_vote_kind_and_notice_period_from_the_decision_list(monkeypatch):
     listed = decision_list(today())[0]._replace(notice_days=9)
     monkeypatch.setattr("tests.matters.telling.decision_list", lambda _: [listed])
     matter = begun(listed_as="村1")

@@ -34,7 +34,7 @@ def code_of(words):
     return code
 
 
-def test_property_decisions_need_two_thirds_of_all_and_others_a_majority(context):
+def test_property_decision_needs_two_thirds_of_all_voters_instead_of_a_majority(context):
     for words, needed in (
         *((words, 40) for words in ("鱼塘", "宅基地", "征地", "处分集体财产", "集体经济项目")),
         *((words, 21) for words in ("公益事业", "村庄规划", "重点帮扶")),
@@ -45,7 +45,7 @@ def test_property_decisions_need_two_thirds_of_all_and_others_a_majority(context
     assert count_of(RuleRow) == 0
 
 
-def test_village_notice_lasts_15_days_and_a_cooperative_one_5_working_days(context):
+def test_notice_period_is_15_days_for_a_village_and_5_working_days_for_a_cooperative(context):
     assert next_step(posted(voted(before_assembly("村3"))).steps).until == soon(15)
     assert next_step(posted(funded(20), days_ago=10).steps).until == soon(5)
     of_community = funded()
@@ -91,7 +91,7 @@ def results_on_form(matter):
         (Figures(45, 40, in_favour=40), "赞成40票，反对0票，弃权0票，通过。"),
     ],
 )
-def test_notice_and_form_print_all_votes(context, figures, printed):
+def test_vote_counts_are_printed_on_the_notice_and_the_decision_form(context, figures, printed):
     matter = voted(before_assembly("村3"), figures)
     assert notice_text(matter).endswith(f"村民代表会议，应到45人，实到40人，{printed}")
     facts = dict(form_papers(matter)[3].blocks[1].pairs)

@@ -56,7 +56,7 @@ def defaults(matter):
         return fresh_step_form(matter, next_step(matter.steps)).data
 
 
-def test_undone_vote_must_be_reentered_between_its_neighbouring_steps():
+def test_vote_reentered_after_an_undo_must_be_dated_between_the_adjacent_steps():
     matter = finished()
     assert offered(matter)[-2:] == ["两委商议", "党组织提议"]
     matter = taken_back(matter, "两委商议")
@@ -165,7 +165,7 @@ def test_rewritten_note_leaves_no_trace_of_the_old_text():
     assert ("先修最暗的一段（" in said, "哮喘" in said) == (True, False)
 
 
-def test_votes_answers_and_proposals_cannot_be_rewritten():
+def test_text_of_a_vote_answer_or_proposal_step_cannot_be_rewritten():
     for figures in (ALL_FOR, Figures(5, 5, against=5)):
         assert rewritable_steps(voted(begun(), figures), account("wen")) == []
     assert rewritable_steps(answered(), account("wen")) == []
@@ -186,7 +186,7 @@ def test_undoing_a_vote_from_a_record_leaves_the_record_usable():
     assert taken_over(matter, vote).state is MatterState.DONE
 
 
-def test_undo_is_not_offered_after_returning_separating_replanning_or_dropping():
+def test_undo_is_not_offered_after_a_matter_is_returned_separated_replanned_or_dropped():
     returned, parted, project = accepted(reported(), unit("东一")), joined(answered(), reported()), planned()
     send_back(returned, "归村里管", edit(returned))
     separate(parted, edit(parted))
