@@ -106,7 +106,7 @@ def test_probation_ends_one_year_after_joining_unless_it_is_extended(joined, ext
         ("", "1990-01-01", "没有入党日期"),
     ],
 )
-def test_doubtful_dates_get_a_warning(joined, confirmed, sentence):
+def test_implausible_joining_and_confirmation_dates_get_a_warning(joined, confirmed, sentence):
     assert any(sentence in warning for warning in joining_warnings(partial(joined), partial(confirmed)))
 
 
@@ -117,7 +117,7 @@ def test_doubtful_dates_get_a_warning(joined, confirmed, sentence):
         ("1950-01-01", "1950-07-01"), ("1950-07-15", "1950-07"), ("2026-07-01", ""), ("", ""),
     ],
 )  # fmt: skip
-def test_plausible_dates_get_no_warning(joined, confirmed):
+def test_plausible_joining_and_confirmation_dates_get_no_warning(joined, confirmed):
     assert joining_warnings(partial(joined), partial(confirmed)) == []
 
 
@@ -149,5 +149,5 @@ def test_party_constitution_periods_have_no_gaps():
         ("2026-01-01", "", "尚无党龄"),
     ],
 )
-def test_how_counted_explains_the_start_of_the_party_age(joined, confirmed, words):
+def test_party_age_explanation_says_from_which_date_it_is_counted(joined, confirmed, words):
     assert how_counted(partial(joined), partial(confirmed)) == words

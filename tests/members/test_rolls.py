@@ -161,7 +161,7 @@ def test_guest_may_vote_unless_a_fact_already_in_effect_removes_the_right():
         assert why_no_vote(facts, DAY, d(decided_by), is_guest=True) == reason
 
 
-def test_being_a_guest_after_death_or_at_two_branches_is_not_a_contradiction():
+def test_guest_facts_do_not_conflict_with_a_death_or_with_each_other():
     stays = [fact(kind, "2026-06-01", unit=key) for kind in (K.HOSTED, K.PARTICIPATION) for key in (HERE, OTHER)]
     assert not list(contradictions([fact(K.DIED, "2026-05-01"), fact(K.GROUP, "2026-06-01"), *stays], None))
 
@@ -184,7 +184,7 @@ def test_fact_entered_after_the_roll_day_marks_the_roll_as_corrected():
     assert not line_of([here(until="2026-06-01"), fact(K.DIED, "2025-01-01", entered_at=ENTERED_LATER)])
 
 
-def test_roll_is_marked_as_corrected_by_a_late_withdrawal_but_not_a_late_first_entry():
+def test_past_roll_is_marked_as_corrected_if_a_fact_is_withdrawn_but_not_if_first_entered_late():
     stay, joining, confirmation = (replace(one_fact, entered_at=ENTERED_LATER) for one_fact in FULL)
     first, corrected = line_of((stay, joining, confirmation)), line_of((stay, joining, superseded(confirmation)))
     assert [(line.is_entitled, line.is_corrected) for line in (first, corrected)] == [(True, False), (False, True)]
@@ -213,7 +213,7 @@ def test_adding_a_previously_unknown_affiliation_does_not_mark_old_rolls_as_corr
     assert line_of((*known_before, superseded(past)), on).is_corrected
 
 
-def test_totals_count_expected_members_by_standing_and_rights():
+def test_roll_totals_count_the_expected_members_by_standing_and_voting_rights():
     people = [FULL, FULL, (*FULL, left_out()), (*FULL, fact(K.DISCIPLINARY_PROBATION, "2026-01-01")), PROBATIONER]
     not_expected = (*FULL, left_out(scope=LeftOutScope.EVERY_MEETING))
     assert sentence(totals(map(line_of, [*people, not_expected]))) == (

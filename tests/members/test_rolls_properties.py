@@ -60,7 +60,7 @@ def test_roll_of_a_day_ignores_facts_that_begin_after_it(facts, on, later):
 
 
 @given(histories, days, moments, any_fact())
-def test_later_entry_never_changes_the_roll_as_known_earlier(facts, on, known_at, more):
+def test_roll_as_known_at_a_given_time_ignores_facts_entered_later(facts, on, known_at, more):
     late = replace(more, entered_at=known_at + timedelta(seconds=1), superseded_at=None)
     assert line_of([*facts, late], on, known_at=known_at) == line_of(facts, on, known_at=known_at)
 
@@ -91,7 +91,7 @@ def test_superseding_a_fact_never_changes_the_roll_as_known_earlier(facts, on, k
 
 
 @given(histories, days)
-def test_higher_rights_imply_lower_rights_and_do_not_depend_on_fact_order(facts, on):
+def test_rights_on_a_roll_are_consistent_and_do_not_depend_on_the_order_of_facts(facts, on):
     line = line_of(facts, on)
     if line is None:
         return

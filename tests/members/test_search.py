@@ -37,7 +37,7 @@ def test_search_shows_the_post_of_a_member_only_during_its_term(context):
         assert [hit.note for hit in hits(members_found, "lin", "黄国权")] == [note]
 
 
-def test_post_holder_is_found_once_and_a_unit_name_alone_finds_nobody(context):
+def test_search_finds_a_post_holder_only_once(context):
     for login, counts in {"lin": [1, 0], "feng": [1, 0], "jie": [0, 1]}.items():
         assert [len(hits(find, login, "温家兴")) for find in (members_found, posts_found)] == counts, login
     assert not hits(members_found, "lin", "东一")

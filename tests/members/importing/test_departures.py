@@ -12,7 +12,7 @@ NAMES = ["卞守义", "芮小川", "甄大川", "荀一山", "鄢立本", "蒯�
 
 
 @pytest.mark.both_engines
-def test_departure_form_returns_to_the_preview_and_its_link_disappears_once_saved(lin, in_db):
+def test_saving_a_departure_redirects_to_the_roster_preview_and_removes_its_link(lin, in_db):
     everybody = roster("|".join(f"{name} 岩门村党支部" for name in NAMES))
     bring(lin, everybody)
     marked = "|".join(f"{name} 岩门村党支部 已转出" for name in NAMES[1:-1])
@@ -34,7 +34,7 @@ def test_departure_form_returns_to_the_preview_and_its_link_disappears_once_save
     assert "请从名册里删去" in lin.open(uploaded(lin, everybody))
 
 
-def test_invalid_row_does_not_hide_the_departure_links(lin):
+def test_roster_preview_shows_departure_links_even_if_a_row_is_invalid(lin):
     bring(lin, roster("卞守义 岩门村党支部|芮小川 岩门村党支部"))
     page = lin.open(
         uploaded(lin, roster("卞守义 岩门村党支部 正常|卞守义 岩门村党支部 正常|芮小川 岩门村党支部 已去世"))

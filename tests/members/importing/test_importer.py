@@ -144,7 +144,7 @@ def test_roster_preview_lists_changes_warnings_and_conflicts(context):
     assert one(Member, phone="13800001014", sex="male", version=old_version + 2)
 
 
-def test_same_person_question_says_when_the_joining_date_is_unknown(context):
+def test_import_question_about_a_namesake_mentions_an_unknown_joining_date(context):
     known = member("何炳坤")
     known.joined = None
     roster = "所在支部,姓名,性别,出生年月\n东一,何炳坤,男,1949-03"
@@ -152,7 +152,7 @@ def test_same_person_question_says_when_the_joining_date_is_unknown(context):
     assert question.endswith("出生，不知何时入党）是同一个人吗？")
 
 
-def test_preview_is_outdated_by_a_change_to_facts_posts_or_terms(context):
+def test_import_preview_becomes_outdated_when_a_fact_or_post_or_term_changes(context):
     for kind, model, column in [
         ("members", Fact, "since"),
         ("posts", Fact, "until"),
@@ -164,7 +164,7 @@ def test_preview_is_outdated_by_a_change_to_facts_posts_or_terms(context):
         assert digest_of_rows(importers()[kind].sources()) != digest, (kind, model)
 
 
-def test_cells_for_post_confirmation_date_and_standing_are_parsed():
+def test_roster_cells_with_a_post_or_a_confirmation_date_or_a_standing_are_parsed():
     for header, cells, expected in cases(CELLS):
         read = {"职务": read_post, "转正日期": read_confirmed}.get(header) or standing_reader(header)
         for cell in cells.split():
@@ -183,7 +183,7 @@ def test_member_and_post_columns_are_recognised_by_their_usual_headers(context):
             assert (bool(row.values[key]), row.is_sound) == (True, True), header
 
 
-def test_roster_moves_a_member_to_another_group_and_roll_back_reverts_it(context):
+def test_group_change_from_a_roster_is_undone_when_the_import_is_rolled_back(context):
     checked_preview("所在支部,姓名,人员类别\n东一,黄国权,已去世 | ", "members")
     batch = checked_preview(GROUPS, "members")
     read_with_answers(batch, {}, {WHETHER_TO_CREATE: CREATE}, at=now())
@@ -200,7 +200,7 @@ def test_roster_moves_a_member_to_another_group_and_roll_back_reverts_it(context
     assert (member("郭美玲").group_id, unit("新小组").ended_on) == (None, today())
 
 
-def test_roll_back_is_refused_after_an_imported_post_was_ended(context):
+def test_import_cannot_be_rolled_back_after_one_of_its_posts_was_ended(context):
     enrol("潘秀珍", short="东一")
     enrol("潘秀珍", short="西一", birth="1975-02")
     group_of(unit("东二"), "新组")

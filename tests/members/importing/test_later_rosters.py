@@ -44,14 +44,14 @@ def names_on_roll(branch, on):
     return [line.name for line in roll(unit(branch), on)]
 
 
-def test_imported_affiliation_starts_today_or_on_january_first_if_the_branch_is_new(lin, in_db):
+def test_imported_affiliation_starts_today_in_an_old_branch_and_on_january_1_in_a_new_one(lin, in_db):
     path = uploaded(lin, roster(NEWCOMER.format("东一"), "田启明 男 1960.03 岩门村党支部 1985.07 1986.07"))
     assert f"人从{day(today())}起在支部" in answered_page(lin, path)
     confirmed_page(lin, path)
     assert in_db(lambda: [stays(name)[0][1] for name in ("岑国栋", "田启明")]) == [today(), date(today().year, 1, 1)]
 
 
-def test_arrival_date_can_be_changed_in_the_preview(lin, in_db):
+def test_start_date_of_imported_affiliations_can_be_changed_in_the_roster_preview(lin, in_db):
     path = uploaded(lin, roster(NEWCOMER.format("东一")))
     assert "不能在今天以后" in lin.fill_in(path, f"{path}/answers", status=422, day=str(soon(1)))
     assert f"从{day(soon(-9))}起在支部" in answered_page(lin, path, day=str(soon(-9)))
@@ -59,7 +59,7 @@ def test_arrival_date_can_be_changed_in_the_preview(lin, in_db):
     assert in_db(lambda: stays("岑国栋")[0][1]) == soon(-9)
 
 
-def test_roster_transfers_keep_earlier_rolls_and_can_be_rolled_back(lin, in_db):
+def test_imported_transfer_does_not_change_earlier_rolls_and_can_be_undone(lin, in_db):
     def state():
         huang = member("黄国权")
         return stays("黄国权"), huang.branch_id, huang.group_id, account("hebo").unit_id
@@ -145,7 +145,7 @@ def test_import_asks_about_incoming_floating_members_but_not_outgoing_ones(lin):
     assert re.search("1 人都读好了.*田启明.*1 人不导.*岑国栋", answered_page(lin, path, unit_0=NOT_COME_IN).words)
 
 
-def test_answer_about_a_column_is_remembered_by_its_header(lin):
+def test_roster_import_remembers_the_row_filter_of_a_column_by_its_header(lin):
     lines = f"{NEWCOMER.format('东二')} 否", "田启明 男 1960.03 东二 1985.07 1986.07 是"
     head = f"{HEAD} 是否迁走".replace("所在支部", "归属组织")
     path = uploaded(lin, roster(*lines, head=head))
@@ -157,7 +157,7 @@ def test_answer_about_a_column_is_remembered_by_its_header(lin):
     assert "哪些要导入" in answered_page(lin, path, again_0="y")
 
 
-def test_incoming_floating_members_are_asked_about_under_any_header(lin):
+def test_roster_import_can_exclude_incoming_floating_members_under_any_column_header(lin):
     lines = f"{NEWCOMER.format('东二')} 流入", "田启明 男 1960.03 东二 1985.07 1986.07 流出"
     for header in ("流动情况", "流入/流出", "管理方式", "备注"):
         path = uploaded(lin, roster(*lines, head=f"{HEAD} {header}"))
@@ -165,7 +165,7 @@ def test_incoming_floating_members_are_asked_about_under_any_header(lin):
         assert re.search("1 人都读好了.*田启明.*1 人不导.*岑国栋", page.words), header
 
 
-def test_members_of_an_unlisted_branch_are_missing_only_from_a_village_or_town_roster(lin):
+def test_omitted_branch_is_reported_as_missing_only_if_the_roster_covers_its_village_or_town(lin):
     branches = [f"岩门村第{number}支部" for number in "一二三四五六七八九"] + ["坪上村党支部", "大湾村党支部"]
     names = [f"{surname}启明" for surname in "田龙岑卓莫甘骆邝容麦冼"]
     lines = [f"{name} 男 1960.03 {branch} 1985.07 1986.07" for name, branch in zip(names, branches, strict=True)]

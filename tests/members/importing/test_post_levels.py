@@ -50,7 +50,7 @@ def test_imported_post_is_assigned_to_the_unit_level_named_in_its_title(context)
     assert holders("樵园社区") == {("陆金", "书记"), ("陆银", "副书记"), ("陆银", "委员"), ("陆金", "宣传委员")}
 
 
-def test_post_without_a_level_is_skipped_after_a_higher_post_in_the_same_cell(context):
+def test_imported_post_of_unclear_level_is_skipped_if_it_follows_a_higher_post_in_its_cell(context):
     found_grid()
     rows = f"单位 姓名 职务 任职日期|网格 陆金 党委副书记兼纪检委员、支部书记 {today()}"
     batch = confirmed(taken_in(book(rows), "名单.xlsx", "posts"))

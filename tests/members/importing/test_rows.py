@@ -19,7 +19,7 @@ TODAY, APPROVED = date(2026, 12, 20), date(2026, 7, 9)
         (None, "1998-07-01", None),  # an old date that was missing
     ],
 )
-def test_corrected_confirmation_keeps_its_approval_date_and_a_new_one_is_dated_today(old_date, confirmed, approved):
+def test_import_keeps_the_approval_date_when_it_corrects_a_confirmation_date(old_date, confirmed, approved):
     old_fact = Fact(kind=FactKind.CONFIRMED, since=old_date, consent_on=APPROVED, until=None, superseded_at=None)
     old_fact.approval_on = APPROVED
     (new_fact,), _ = corrections([old_fact] if old_date else [], {"new": {"confirmed": confirmed}}, TODAY)

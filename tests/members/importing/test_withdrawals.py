@@ -29,7 +29,7 @@ def records():
 
 @pytest.mark.both_engines
 @pytest.mark.parametrize("is_final", [False, True])
-def test_roll_back_withdraws_members_named_in_a_record_and_deletes_the_others(lin, in_db, is_final):
+def test_undoing_an_import_deletes_its_members_unless_a_meeting_record_names_them(lin, in_db, is_final):
     old_names = in_db(lambda: names_on_roll("东一"))
     path = bring(lin, roster("龙启明 东一|甄大川 东二"))
     with in_db:
@@ -47,7 +47,7 @@ def test_roll_back_withdraws_members_named_in_a_record_and_deletes_the_others(li
         assert "重新核对名册" in lin.open(f"/meetings/{key}/minutes")
 
 
-def test_roll_back_keeps_a_branch_that_has_a_meeting_record(lin, in_db):
+def test_undoing_an_import_keeps_a_branch_that_has_a_meeting_record(lin, in_db):
     path = bring(lin, roster("龙启明 柳塘新村党支部|卞守义 柳塘新村党支部|甄大川 枫树口村党支部"))
     key = in_db(lambda: started("柳塘新村", day=today(), starts="8:00").id)
     lin.fill_in(f"{path}/roll-back")
@@ -62,7 +62,7 @@ def test_roll_back_keeps_a_branch_that_has_a_meeting_record(lin, in_db):
     assert in_db(lambda: (names_on_roll("柳塘新村"), member("卞守义").is_present)) == (set(), False)
 
 
-def test_refused_roll_back_lists_what_blocks_it_and_links_only_to_permitted_pages(lin, in_db):
+def test_refusal_to_undo_an_import_lists_the_obstacles_and_links_only_to_permitted_pages(lin, in_db):
     path = bring(lin, roster("龙启明 柳塘新村党支部"))
     with in_db:
         branch = unit("柳塘新村")
@@ -76,7 +76,7 @@ def test_refused_roll_back_lists_what_blocks_it_and_links_only_to_permitted_page
     assert in_db(lambda: names_on_roll("柳塘新村")) == {"龙启明"}
 
 
-def test_draft_record_warns_if_an_import_roll_back_empties_its_roll(lin, in_db):
+def test_draft_record_shows_a_warning_if_undoing_an_import_removes_all_its_members(lin, in_db):
     path = bring(lin, roster("龙启明 柳塘新村党支部"))
     key = in_db(lambda: started("柳塘新村", day=today(), starts="8:00").id)
     lin.fill_in(f"{path}/roll-back")
@@ -85,7 +85,7 @@ def test_draft_record_warns_if_an_import_roll_back_empties_its_roll(lin, in_db):
     assert "没有在册的人员，请先登记党员" in page
 
 
-def test_roll_back_is_refused_if_a_reimported_member_has_a_post_or_an_account(lin, in_db):
+def test_import_cannot_be_undone_if_a_reimported_member_has_a_post_or_an_account(lin, in_db):
     path = bring(lin, roster("龙启明 东二"))
     in_db(lambda: started("东二", day=today(), starts="8:00").id)
     lin.fill_in(f"{path}/roll-back")

@@ -76,7 +76,7 @@ def test_new_term_is_refused_while_a_post_ends_after_the_election(visitor, store
     assert stored(select(Post.left_basis).filter_by(id=key, until=today())) == ["批复"]
 
 
-def test_ambiguous_name_resolves_to_the_current_holder(in_db, visitor, stored):
+def test_term_form_resolves_an_ambiguous_name_to_the_current_post_holder(in_db, visitor, stored):
     in_db(lambda: [enrol("温家兴", short="东一"), enrol("黄国权", short="东一")])
     send_term(visitor("lin"))
     assert ("书记", "温家兴", BEFORE) in committee(stored, today())
@@ -122,7 +122,7 @@ def test_withdrawing_a_term_restores_the_previous_term_and_posts(visitor, stored
     assert set(stored(select(Post.left_basis).where(Post.unit_id == BRANCH))) == {""}
 
 
-def test_the_form_proposes_all_holders_who_are_still_in_office(context):
+def test_term_form_is_prefilled_with_all_current_post_holders(context):
     enter(member("罗耀祥"), FactKind.DIED, "2026-04-05")
     appoint(member("黄国权"), PostKind.PUBLICITY_OFFICER)
     assert "|".join(proposed_committee(unit("东一"), "").values()) == "温家兴|||李丽华、黄国权||"

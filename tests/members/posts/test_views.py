@@ -42,7 +42,7 @@ def leave(post, until):
     leave_post(post, until=until, basis="换届", by=None)
 
 
-def test_secretary_can_be_replaced_and_both_steps_can_be_undone(visitor, stored, in_db):
+def test_dismissal_of_a_secretary_and_appointment_of_the_successor_can_be_undone(visitor, stored, in_db):
     person, yesterday = visitor("lin"), ago(1)
     (key,) = stored(select(Post.id).where(Post.unit_id == BRANCH, Post.kind == "secretary"))
     values, leaving = {"kind": "secretary", "since": str(today())}, f"/posts/{key}/end"
@@ -193,7 +193,7 @@ def test_post_ended_by_disciplinary_probation_is_not_restored_afterwards(context
     assert "去世" in why_not_in_office(branch, posts_held(branch.id, today()), today())[punished.id]
 
 
-def test_new_holder_replaces_the_old_in_the_committee_on_election_day(context):
+def test_committee_lists_only_the_new_holder_of_a_post_on_the_day_of_the_change(context):
     branch = unit("东一")
     old_post = next(post for post in posts_held(branch.id, today()) if post.kind is PostKind.ORGANISATION_OFFICER)
     leave(old_post, today())
@@ -231,7 +231,7 @@ def test_term_cannot_be_withdrawn_once_its_secretary_has_a_successor(context):
     assert_refused("莫接任从2026年7月1日起任书记", withdraw_term, branch, "2026-06-01", by=clerk)
 
 
-def test_a_link_from_the_minutes_fills_in_the_post(lin):
+def test_appointment_form_is_prefilled_from_the_link_in_the_minutes(lin):
     path = f"/units/{BRANCH}/posts/new"
     form = lin.open(f"{path}?member=3&kind=secretary&on=2026-12-18&basis=党员大会").form(path)
     assert {"3", "secretary", "2026-12-18", "党员大会"} <= {*form["fields"].values()}
@@ -263,7 +263,7 @@ def test_committee_needs_three_people_not_counting_group_leaders():
         assert has_committee([*posts, Post(member_id=last_holder, kind=kind)]) is is_committee
 
 
-def test_current_posts_are_sorted_by_rank_and_strokes_and_future_posts_by_date(context):
+def test_current_posts_are_sorted_by_rank_and_future_posts_by_start_date(context):
     for name, kind, since in [
         ("黄国权", PostKind.COMMITTEE_MEMBER, "2026-06-02"),
         ("郭美玲", PostKind.DEPUTY_SECRETARY, "2026-06-02"),
@@ -284,7 +284,7 @@ def test_post_lapses_when_its_holder_transfers_out_of_the_unit(context):
         assert lapsed == expected
 
 
-def test_desk_links_to_posts_still_held_by_former_members(person):
+def test_desk_shows_a_reminder_to_end_the_post_of_a_former_member(person):
     leave(appoint(member("李丽华"), PostKind.COMMITTEE_MEMBER), ago(1))
     member("罗耀祥").standing = Standing.GUEST
     member("李丽华").standing = member("区文杰").standing = Standing.SUSPENDED
@@ -293,7 +293,7 @@ def test_desk_links_to_posts_still_held_by_former_members(person):
             assert [item.url for item in lines_of(person(login)) if "还登记着" in item.title] == urls
 
 
-def test_unit_with_living_members_cannot_become_functional_or_end(context):
+def test_unit_with_living_members_cannot_be_ended_or_made_a_functional_branch(context):
     branch, hooks = unit("东二"), MembersOnUnits()
     transfer(member("谭永福"), "西一", 9)
     enter(member("区文杰"), FactKind.HOSTED, "2026-05-01", place=branch)

@@ -67,7 +67,7 @@ def test_nightly_job_catches_up_derived_columns_after_downtime():
     assert member.standing is Standing.FULL
 
 
-def test_derived_branch_falls_back_to_the_host_and_then_the_last_branch():
+def test_derived_branch_of_an_unaffiliated_member_is_the_host_branch_or_the_last_branch():
     for facts, standing in [
         ([here(until="2026-06-15"), here("2026-06-16", unit=OTHER), confirmed("2026-06-16")], "probationary"),
         ([here(until="2020-01-01"), fact(K.PARTICIPATION, "2009-01-01", unit=OTHER)], "guest"),

@@ -52,7 +52,7 @@ def confirmation():
         ("1986", "1996-07", "1987-01", "1997-07"),
     ],
 )
-def test_estimated_转正_follows_a_corrected_roster_and_its_roll_back(
+def test_estimated_confirmation_date_is_updated_by_a_roster_import_and_restored_by_its_undo(
     lin, in_db, estimated, wrong, right, before, after
 ):
     estimated(wrong)
@@ -65,7 +65,7 @@ def test_estimated_转正_follows_a_corrected_roster_and_its_roll_back(
     assert in_db(confirmation) == before
 
 
-def test_estimated_转正_follows_each_manual_correction_of_入党(in_db, estimated, correct):
+def test_estimated_confirmation_date_is_recomputed_when_the_joining_date_is_corrected(in_db, estimated, correct):
     estimated()
     for joined, expected in (
         ("1968-05-12", "1969-05"),
@@ -83,14 +83,14 @@ def test_转正_estimated_from_a_year_is_updated_when_the_day_of_入党_is_enter
     assert in_db(confirmation) == "1987-09"
 
 
-def test_typed_转正_date_is_kept_with_a_warning_when_入党_changes(in_db, estimated, correct):
+def test_typed_confirmation_date_is_kept_with_a_warning_when_the_joining_date_changes(in_db, estimated, correct):
     estimated()
     assert WARNING not in correct("confirmed", "1988-05")
     assert WARNING in correct("joined", "1986-04-30")
     assert in_db(confirmation) == "1988-05"
 
 
-def test_imported_转正_date_is_kept_with_a_warning_when_入党_changes(lin, in_db):
+def test_imported_confirmation_date_is_kept_with_a_warning_when_the_joining_date_changes(lin, in_db):
     confirmed_page(lin, uploaded(lin, roster("1986-05-12", "1987-05")))
     path = uploaded(lin, roster("1968-05-12"))
     assert WARNING in lin.open(path)

@@ -168,7 +168,7 @@ def test_contradictions_in_old_data_can_be_fixed_one_at_a_time():
     assert_refused("不能撤回，只能更正", take_back, member, K.JOINED)
 
 
-def test_transfer_ends_the_facts_at_the_old_branch_on_the_previous_day():
+def test_member_facts_at_the_old_branch_end_on_the_day_before_a_transfer():
     member, _ = grouped("莫转接")
     enter(member, K.LEFT_OUT, "2026-01-01", str(ago(60)), **LEFT_OUT, consent="批复", approval="大会")
     enter(member, K.AWAY, "2026-02-01")
@@ -205,7 +205,7 @@ def test_former_member_can_be_transferred_only_before_their_leaving_date():
     assert (member.branch_id, valid(member, K.LEFT_OUT)) == (unit("东二").id, [])
 
 
-def test_transfer_to_the_host_branch_ends_the_guest_stay():
+def test_guest_status_ends_when_the_guest_is_transferred_to_the_host_branch():
     guest = enrol("莫流动", kind=K.HOSTED, joined="", confirmed="", since="2026-05-01")
     assert guest.standing is Standing.GUEST
     enter(guest, K.HOSTED, "2026-06-01", place=unit("东二"))
@@ -247,7 +247,7 @@ def test_merger_moves_living_members_and_their_groups_but_not_the_dead():
     assert (late.standing, is_expected("西一", late)) == (Standing.DIED, False)
 
 
-def test_stay_cannot_begin_or_reopen_at_an_ended_branch():
+def test_member_cannot_be_added_or_returned_to_a_branch_that_has_ended():
     old, new = unit("东二"), unit("西一")
     transfer(moved := enrol("莫转出", short="东二"), None, 30, "顺德")
     transfer(arrived := enrol("莫转来"), "东二", 30)
@@ -327,7 +327,7 @@ def test_member_edit_logs_its_changes_with_the_phone_masked():
     assert_refused("名册里已有", edit, enrol("何炳坤"), birth=partial("1948-03"))
 
 
-def test_branch_cannot_correct_the_start_of_a_stay_at_another_branch(person):
+def test_branch_cannot_correct_the_start_date_of_an_affiliation_with_another_branch(person):
     member = enrol("莫转来")
     transfer(member, "东一", 5)
     former_stay = valid(member, K.AFFILIATION)[0]

@@ -41,7 +41,7 @@ def test_group_form_of_a_branch_requires_choosing_a_group(visitor, in_db):
         visitor("lin").open(f"/units/{key}/group", status=404)
 
 
-def test_regrouping_can_be_undone_from_the_next_page(visitor, in_db):
+def test_group_assignment_can_be_undone_by_the_link_shown_after_saving(visitor, in_db):
     feng = visitor("feng")
     answer = feng.fill_in(f"/units/{GROUP}/group", people=[HEBO])
     (undo,) = re.findall('<a href="([^"]+)">撤回编组</a>', feng.open(answer.location).html)
@@ -54,7 +54,7 @@ def test_refused_group_assignment_names_the_member_who_caused_it(context):
     assert_refused("卢阿银：", assign_group, unit("第一小组"), [late], since=date(2026, 11, 1), by=None, at=now())
 
 
-def test_a_dissolved_group_is_not_offered(lin, in_db):
+def test_group_assignment_form_does_not_offer_a_dissolved_group(lin, in_db):
     with in_db:
         end(group := group_of(unit("东一"), "旧小组"))
         path = f"/units/{group.id}/group"

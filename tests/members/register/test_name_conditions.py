@@ -42,7 +42,7 @@ def test_name_search_ignores_lookalike_characters_spaces_and_punctuation(context
     assert not db.session.scalar(select(Member).where(has_name("温家")))
 
 
-def test_a_corrected_name_is_found_and_the_former_one_is_not(context):
+def test_renamed_member_is_found_only_by_the_new_name(context):
     member = enrol("陆阿金")
     member.name = "陆　金"
     found = [db.session.scalars(select(Member).where(has_name(name))).all() for name in ("陆金", "陆阿金")]

@@ -12,7 +12,7 @@ from xiqiao.members.register.typed_names import members_named, names_of
 MAI, FENG = "麦小苗", "冯月好"
 
 
-def test_members_named_parses_lists_copied_from_a_group_chat(context):
+def test_member_names_are_recognised_in_lists_copied_from_a_group_chat(context):
     for text in (
         "麦小苗、冯月好",
         "麦小苗 冯月好",
@@ -59,13 +59,13 @@ def test_name_of_a_former_member_is_matched_only_if_the_member_was_already_chose
     assert members_named("何炳坤", "names", already_chosen=[former_member]) == [former_member]
 
 
-def test_members_named_matches_a_guest(context):
+def test_typed_name_of_a_guest_member_is_recognised(context):
     guest = member("何炳坤")
     guest.standing = Standing.GUEST
     assert members_named("何炳坤", "names") == [guest]
 
 
-def test_names_of_adds_the_birth_month_only_for_namesakes(context):
+def test_list_of_member_names_includes_the_birth_month_only_for_namesakes(context):
     people = [member(FENG), member(MAI)]
     assert names_of(people) == f"{FENG}\n{MAI}", "whoever names somebody learns nothing else of them"
     namesake = member("何炳坤")

@@ -51,7 +51,7 @@ def test_each_fact_kind_has_a_form_that_validates_empty_input(visitor):
         assert ("consent_on" in fields) is (kind in DECIDED[1:]), kind
 
 
-def test_stay_form_offers_only_units_that_suit_its_kind(lin, stored):
+def test_member_fact_form_offers_only_units_that_suit_the_kind_of_fact(lin, stored):
     path = f"{OF_HEBO}/facts/new"
     for kind, offered, unsuitable in ("group", "第一小组", "西一"), ("participation", "樵园花园", "西一"):
         options = lin.open(f"{path}/{kind}").document.text("option")
@@ -74,7 +74,7 @@ def test_death_can_be_registered_and_then_withdrawn_with_a_reason(visitor, store
     assert "已经更正或撤回" in person.fill_in(back.replace("withdraw", "correct"), reason="登记错了", status=422)
 
 
-def test_exact_date_can_be_corrected_to_only_a_month(visitor, stored):
+def test_joining_date_can_be_corrected_from_an_exact_day_to_a_month(visitor, stored):
     feng = visitor("feng")
     for shown in ("1971-10-01", "1971-10"):
         path = f"{OF_HEBO}/facts/{fact_id(stored, 'joined')}/correct"
@@ -100,7 +100,7 @@ def test_branch_can_register_and_withdraw_a_transfer_dated_in_an_earlier_year(vi
     assert stored_member(stored, SHUGEN).branch_id == OTHER
 
 
-def test_confirmation_form_proposes_dates_and_voting_rights_start_at_approval(visitor, stored, in_db):
+def test_full_membership_form_is_prefilled_with_the_end_of_probation_and_todays_date(visitor, stored, in_db):
     joined = ago(370)
     key = in_db(lambda: probationer("麦小苗", str(joined), short="东一").id)
     person, path = visitor("lin"), f"/members/{key}/facts/new/confirmed"
@@ -237,7 +237,7 @@ def test_receiving_branch_can_withdraw_a_wrong_transfer(visitor, stored):
 
 
 @pytest.mark.parametrize("to", [{"to_id": OTHER}, {"to_id": "0", "destination": "乐从镇"}])
-def test_transfer_can_be_undone_from_the_next_page(visitor, stored, to):
+def test_member_transfer_can_be_undone_by_the_link_shown_after_saving(visitor, stored, to):
     feng = visitor("feng")
     old_group_id = stored_member(stored, HEBO).group_id
     answer = feng.fill_in(f"{OF_HEBO}/transfer", since=today(), basis="介绍信", **to)

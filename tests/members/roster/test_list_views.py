@@ -65,7 +65,7 @@ def test_long_member_lists_are_paginated(crowd, lin, in_db, monkeypatch):
         assert first != second, query
 
 
-def test_empty_list_shows_a_notice_and_invalid_filters_are_ignored(visitor):
+def test_member_lists_show_a_notice_when_empty_and_tolerate_invalid_filters(visitor):
     jie, lin = visitor("jie"), visitor("lin")
     assert "天以内没有预备期满的预备党员" in jie.open("/lists/probation")
     assert "没有新满五十年党龄的党员" in jie.open("/lists/fifty-years")

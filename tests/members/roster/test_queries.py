@@ -41,7 +41,7 @@ def ending(on):
     return [(member.name, ends) for member, ends in probations if member.name.startswith("莫")]
 
 
-def test_probation_list_shows_those_overdue_or_ending_within_thirty_days_oldest_first(context):
+def test_probation_list_shows_probations_that_are_overdue_or_end_within_thirty_days(context):
     enrol("莫无日", joined="", confirmed="", birth="1999-01")
     for name, joined in ("莫乙", "2025-07-31"), ("莫未到", "2025-08-01"), ("莫甲", "2025-05"):
         probationer(name, joined)
@@ -51,7 +51,7 @@ def test_probation_list_shows_those_overdue_or_ending_within_thirty_days_oldest_
     assert ending("2026-11-01")[-2] == ("莫延", D("2026-12-01"))
 
 
-def test_is_full_and_is_in_party_depend_on_the_confirmation_and_joining_dates(context):
+def test_sql_filters_for_party_and_full_membership_use_the_joining_and_confirmation_dates(context):
     enrol("莫无期", birth="", joined="1975-01-01", confirmed="")
     for name, since, decision in [
         ("莫甲", "14", {}),
@@ -72,7 +72,7 @@ def test_is_full_and_is_in_party_depend_on_the_confirmation_and_joining_dates(co
 
 
 @pytest.mark.both_engines
-def test_medal_candidates_are_listed_in_their_fiftieth_year_earliest_first(context):
+def test_medal_candidates_are_listed_in_the_year_their_party_age_reaches_fifty(context):
     for joined in ("1976-07-02", "1976-07-01", "1976-07", "1975-07-02", "1975-07-01"):
         enrol(f"莫{joined}", birth="1945-01", joined=joined, confirmed="")
     enrol("莫转正晚", birth="1945-01", joined="1965-03-01", confirmed="1977-03-01")

@@ -34,7 +34,7 @@ def test_reviewers_cannot_edit_members_and_plain_members_cannot_open_lists(visit
             visitor(login).open(prefix + path, status=403)
 
 
-def test_member_list_is_filtered_by_name_pinyin_unit_and_standing(visitor):
+def test_member_list_shows_only_the_members_who_match_each_filter(visitor):
     lin = visitor("lin")
     for query, found, not_found in [
         ("words=he bing", "何炳坤", "冯月好"),

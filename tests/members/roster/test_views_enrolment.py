@@ -25,7 +25,7 @@ def enrolled(stored, name="陆阿金"):
     return stored(select(Member).where(Member.name == name))
 
 
-def test_a_stale_edit_shows_both_versions_and_saves_when_sent_again(visitor, stored):
+def test_conflicting_member_edit_shows_both_versions_and_is_saved_when_resubmitted(visitor, stored):
     feng = visitor("feng")
     page = feng.open(EDIT)
     visitor("wen").fill_in(EDIT, name="何秉坤", sex="female", birth="1948-4", phone="13800009999", note="他写的")

@@ -94,7 +94,7 @@ def test_concurrent_visit_notes_are_appended_not_overwritten(visitor, stored):
     assert "已经有人补充" in feng.post("/visits/1/not-made", status=409)
 
 
-def test_user_who_records_a_visit_for_others_is_named_and_can_edit_the_note(visitor, stored):
+def test_user_who_records_a_visit_on_behalf_of_others_can_edit_its_note(visitor, stored):
     feng = visitor("feng")
     stale = feng.open("/visits/1")
     for note in ("2026年7月1日，家属补充：卧床", "能下床"):
@@ -107,7 +107,7 @@ def test_user_who_records_a_visit_for_others_is_named_and_can_edit_the_note(visi
     write(feng, made_by="梁" * 92)
 
 
-def test_another_branch_neither_plans_nor_registers_visits(person):
+def test_visits_cannot_be_planned_or_recorded_by_another_branch(person):
     visit = db.session.scalar(open_visits(person("feng")))
     assert_refused("请勾选", make_visits, [visit], made_on=today(), made_by="冯月好", by=person("jie"))
     assert_refused("请勾选", plan_visits, [visit.member], purpose="慰问", planned_for=today(), by=person("jie"))
@@ -117,7 +117,7 @@ def test_another_branch_neither_plans_nor_registers_visits(person):
     ("name", "made_by", "is_theirs"),
     [("冯月好", "梁彩霞（登记：冯月好）", True), ("古丽", "阿依·古丽", False), ("王明", "王明华、梁彩霞", False)],
 )
-def test_is_writer_does_not_match_part_of_another_name(name, made_by, is_theirs):
+def test_user_is_not_taken_for_the_author_of_a_visit_note_by_a_partial_name_match(name, made_by, is_theirs):
     assert is_writer(Visit(made_by=made_by, note=""), SimpleNamespace(name=name)) is is_theirs
 
 
@@ -196,7 +196,7 @@ def test_desk_lists_visits_due_within_three_days_most_urgent_first(person):
             assert [(item.detail, item.due, item.url) for item in items] == expected
 
 
-def test_visit_list_shows_age_party_age_and_the_date_of_a_visit_this_year(lin):
+def test_visit_list_shows_the_age_and_party_age_of_a_member_with_the_visit_date(lin):
     year = today().year
     write(lin, made_on=f"{year}-1-1")
     assert f"关树根 约 {year - 1942} 岁 约 {year - 1967} 年 东一 1月1日" in lin.open(LIST).words
