@@ -49,7 +49,7 @@ def test_past_date_without_a_year_resolves_to_its_latest_occurrence(text, day, e
     assert parse_day(text, date.fromisoformat(day), is_past=True).isoformat() == expected
 
 
-def test_is_ahead_tolerates_up_to_five_minutes():
+def test_timestamp_counts_as_future_only_if_more_than_five_minutes_ahead():
     at = now()
     assert [is_ahead(at + timedelta(seconds=seconds), at) for seconds in (-301, 300, 301)] == [False, False, True]
 
@@ -100,7 +100,7 @@ def test_invalid_date_is_refused_with_a_message():
                 parse_day(text, SUNDAY)
 
 
-def test_past_date_field_refuses_a_yearless_date_in_the_next_few_days():
+def test_field_for_past_dates_refuses_an_upcoming_day_typed_without_a_year():
     for text in ("12月30日", "1230", "25日"):
         with pytest.raises(ValueError, match="日还没有到；如果是以前的，请写全年月日。"):
             parse_day(text, SUNDAY, is_past=True)

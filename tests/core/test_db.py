@@ -18,7 +18,7 @@ def test_local_timestamp_round_trips_through_utc_datetime(context):
     assert db.session.scalar(select(literal(at, UtcDateTime))) == at
 
 
-def test_labels_of_takes_dataclass_labels_from_the_model_columns():
+def test_labels_of_dataclass_fields_are_taken_from_the_model_columns():
     labels = labels_of(Place, make_dataclass("Facts", ["id", "name", "unit", "unit_id"]))
     assert labels == {"name": "名称", "unit": "所属单位", "unit_id": "所属单位"}
 

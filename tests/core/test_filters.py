@@ -14,7 +14,7 @@ class ListQuery(PageNumber, WordsForm):
     mine = BooleanField()
 
 
-def test_page_links_keep_the_filters_and_invalid_page_numbers_fall_back_to_1(app):
+def test_pagination_keeps_the_filters_and_treats_an_invalid_page_as_page_1(app):
     for query, number, arguments in (
         (
             "number=3&year=2026&kind=b&mine=y&words= 东\u200b一",
@@ -39,5 +39,5 @@ def test_invalid_filter_value_stays_in_its_field_and_in_links(app):
             assert g.unread_condition == f"年度：{error}"
 
 
-def test_words_filter_matches_only_texts_with_every_word():
+def test_keyword_filter_matches_only_texts_that_contain_every_keyword():
     assert [*map(WordsForm(words="Ａed 东一").fits, ("东一的AED", "东一"))] == [True, False]

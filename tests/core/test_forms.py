@@ -31,7 +31,7 @@ def named_kinds_of(form):
     return [kind for kind in subclasses_of(form) if vars(sys.modules[kind.__module__]).get(kind.__name__) is kind]
 
 
-def test_missing_text_field_equals_an_empty_one_in_every_form(app):
+def test_every_form_treats_a_missing_text_field_as_empty(app):
     """In every form of every feature; so no column ever hears None where people leave a text empty."""
     forms = named_kinds_of(Form)
     with app.test_request_context(method="POST"):
@@ -53,7 +53,7 @@ class Edited(EditForm):
     ways = TicksField("方式", choices=of_enum(PlaceAccess))
 
 
-def test_posted_form_does_not_take_the_version_from_the_record(app):
+def test_posted_form_does_not_inherit_the_version_number_of_the_stored_row(app):
     """Else a form that lost its version would take the newest, and write over what it never showed."""
     record = SimpleNamespace(title="旧", count=1, version=4)
     for method, values in (("GET", ("旧", 1, 4)), ("POST", ("新", 1, None))):
@@ -62,7 +62,7 @@ def test_posted_form_does_not_take_the_version_from_the_record(app):
             assert (form.title.data, form.count.data, form.version.data) == values
 
 
-def test_no_edit_form_fills_a_missing_version_from_the_record(app):
+def test_every_edit_form_leaves_an_unsent_version_number_empty(app):
     forms = named_kinds_of(EditForm)
     with app.test_request_context(method="POST"):
         for kind in forms:
@@ -104,14 +104,14 @@ def test_refused_action_is_rolled_back_and_errors_appear_at_their_fields(app):
     assert required_text(" 新 ", "请写。") == "新"
 
 
-def test_refuse_all_joins_messages_and_names_a_field_only_for_a_single_refusal():
+def test_several_refusals_are_joined_into_one_error_without_a_field():
     for sentences, field in (("甲", "title"), ("甲乙", None)):
         with pytest.raises(RuleBroken) as refusal:
             refuse_all(RuleBroken(sentence, "title") for sentence in sentences)
         assert (refusal.value.sentence, refusal.value.field) == (sentences, field)
 
 
-def test_stale_form_lists_conflicts_and_takes_the_current_version_number(app):
+def test_stale_form_shows_the_conflicting_values_and_gets_the_current_version_number(app):
     record = SimpleNamespace(title="同", count=None, at=870, is_open=True, ways=[*PlaceAccess][:2], version=4)
     with app.test_request_context(method="POST", data={"title": "同", "count": "2", "at": "9点", "version": "3"}):
         form = Edited()
@@ -151,7 +151,7 @@ def test_reason_form_uses_the_given_messages_and_length_limit(app):
             assert (form.validate(), form.reason.errors, form.reason.description) == (False, [error], "提示")
 
 
-def test_required_field_checks_add_at_most_one_error_per_field(app):
+def test_required_field_validation_adds_at_most_one_error_per_field(app):
     class Asking(Edited):
         asks_first = "count"
 

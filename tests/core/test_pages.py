@@ -46,7 +46,7 @@ def test_partial_response_includes_flash_messages_and_a_fallback_url(app):
         assert get_flashed_messages(with_categories=True) == [("warning", "请核对。"), ("undo", "撤销 /undo")]
 
 
-def test_render_page_flags_409_and_422_as_a_refused_form(app):
+def test_page_with_status_409_or_422_is_rendered_as_a_refused_form(app):
     with app.test_request_context():
         assert [pages.render_page(TEMPLATE, status).data for status in (200, 409, 422)] == [b"False", b"True", b"True"]
 

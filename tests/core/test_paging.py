@@ -22,7 +22,7 @@ def test_full_last_page_has_no_next_page(context):
         assert (page.rows, page.has_more, count_all(FOUR, page, number)) == (rows, has_more, total)
 
 
-def test_select_all_is_refused_for_too_many_rows_or_an_invalid_filter(app):
+def test_selecting_all_rows_is_refused_if_there_are_too_many_or_the_filter_is_invalid(app):
     with app.test_request_context(method="POST", data={"everything": "y"}):
         assert ticked_rows(FOUR, Account.id, 4) == [1, 2, 3, 4]
         with pytest.raises(RuleBroken, match="最多办理 3 项"):

@@ -15,7 +15,7 @@ def in_development():
         yield app
 
 
-def test_debug_footer_names_the_view_template_and_permissions(in_development):
+def test_debug_footer_shows_the_view_and_its_template_and_permissions(in_development):
     wen = Visitor(in_development)
     wen.sign_in_as("wen")
     page = wen.open("/rules")

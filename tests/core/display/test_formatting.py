@@ -27,7 +27,7 @@ def test_timestamps_are_formatted_in_local_time():
     assert moment(next_at_hour(two, 2)) == "2026年7月2日 02:00"
 
 
-def test_numeral_writes_numbers_in_chinese():
+def test_numbers_are_formatted_as_chinese_numerals():
     words = " ".join(map(numeral, (1, 10, 11, 20, 35, 100, 103, 110, 212)))
     assert words == "一 十 十一 二十 三十五 一百 一百零三 一百一十 二百一十二"
 

@@ -81,7 +81,7 @@ def test_asset_bundle_joins_files_in_order_and_its_digest_depends_on_the_content
     assert len(digests) == 2
 
 
-def test_missing_front_end_files_are_reported_at_start_and_pages_get_no_scripts(tmp_path, caplog):
+def test_missing_front_end_files_are_logged_at_start_up(tmp_path, caplog):
     init_assets(app := Flask(__name__, static_folder=tmp_path / "static"))
     assert f"{tmp_path}/tools/set_up.py --front-end" in caplog.text
     with app.test_request_context():

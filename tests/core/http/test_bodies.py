@@ -88,7 +88,7 @@ def test_anonymous_post_never_takes_the_write_lock(app, slip, judge, visitor, st
     assert len(locks(seen)) == 1
 
 
-def test_every_saving_view_of_the_public_server_declares_find_by_code(app):
+def test_post_views_of_the_public_server_have_a_find_by_code_attribute(app):
     endpoints = {rule.endpoint for rule in app.url_map.iter_rules() if "POST" in rule.methods}
     public = {endpoint for endpoint in endpoints if is_outward_endpoint(app, endpoint)}
     assert {name for name in public if not hasattr(app.view_functions[name], "find_by_code")} == {"home.set_appearance"}
@@ -119,7 +119,9 @@ def test_large_anonymous_request_body_is_refused_unread(slip, visitor):
         ("intranet", 4 * MB, 150_000, 3000),
     ],
 )
-def test_body_limits_are_exact_for_each_sender(request, visitor, in_db, statements, sender, text_bytes, fields, parts):
+def test_request_size_limits_are_enforced_exactly_for_each_kind_of_user(
+    request, visitor, in_db, statements, sender, text_bytes, fields, parts
+):
     person, path = visitor(), "/appearance"
     if sender != "intranet":
         request.getfixturevalue("slip")
@@ -163,7 +165,7 @@ def test_longest_minutes_and_score_sheet_fit_the_body_limits(app):
             assert context.request.form.to_dict() == fields
 
 
-def test_figures_grid_of_300_stations_fits_the_body_limits(lin, in_db):
+def test_form_with_office_figures_for_300_stations_is_within_the_request_size_limits(lin, in_db):
     figures.begin(lin, in_db)
     names = (f"f{station}-{line}" for station in range(1000, 1300) for line in range(1000, 1000 + MOST_LINES))
     body = "act=check" + "".join(f"&{name}=99.75&{name}-was=99.25" for name in names)

@@ -148,7 +148,7 @@ def test_form_rendered_for_one_account_is_refused_for_another(visitor):
     assert "另一个账号" in other_visitor.post("/suggestions/new", htmx=True, text=LONG, drawn_for="")
 
 
-def test_kept_texts_returns_long_and_multiline_values_but_no_secrets(app):
+def test_text_recovery_after_an_error_keeps_long_values_but_no_secrets(app):
     secrets = dict.fromkeys(("new_password", "current", "repeated", "code", "csrf_token", "form_key"), LONG)
     with app.test_request_context(
         "/session/keep", method="POST", data={"text": ["长" * 39, "长" * 40, "一\n二"], **secrets}
@@ -157,7 +157,7 @@ def test_kept_texts_returns_long_and_multiline_values_but_no_secrets(app):
         assert form_page() is None, "a sign-in must not lead to an address that cannot be opened"
 
 
-def test_kept_texts_omit_the_hidden_event_time_but_include_typed_opening_hours(app):
+def test_text_recovery_after_an_error_omits_the_hidden_event_time(app):
     sent = {"hours": "2031-12-05T01:00:00+00:00/2031-12-05T03:00:00+00:00", "opening_hours": LONG}
     with app.test_request_context("/session/keep", method="POST", data=sent):
         assert kept_texts() == [LONG]
@@ -176,13 +176,13 @@ def test_error_page_text_matches_the_kind_of_refusal(app):
             assert heading in app.handle_user_exception(error).data.decode()
 
 
-def test_permission_denies_anonymous_users_and_gives_its_own_reason(app, person):
+def test_permission_check_denies_anonymous_users_and_explains_a_denial(app, person):
     with app.test_request_context():
         assert not may("open_desk")
     assert verdict("open_account", person("hebo")).reason == "账号由系统管理员开通。"
 
 
-def test_database_status_uses_the_first_error_in_the_exception_chain():
+def test_http_status_of_a_database_error_comes_from_its_root_cause():
     first, last = (OperationalError("", {}, Exception(text)) for text in ("disk is full", "no such savepoint"))
     last.__context__ = ValueError()
     last.__context__.__context__ = first

@@ -87,7 +87,7 @@ def test_rules_page_and_search_omit_disabled_features(app, lin):
     assert named() == (False, False)
 
 
-def test_saving_an_event_keeps_its_values_of_disabled_features(app, lin, in_db):
+def test_editing_an_event_does_not_clear_the_fields_of_disabled_features(app, lin, in_db):
     with in_db:
         event, plain_event = published("西樵镇"), published("东一")
         event.route = db.session.scalars(select(Route)).first()

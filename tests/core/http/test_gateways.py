@@ -57,7 +57,7 @@ def test_public_url_and_gateway_settings_are_normalised_or_refused(tmp_path):
             load_settings({**instance, f"XIQIAO_{name.upper()}": value})
 
 
-def test_card_links_cookies_and_reply_work_under_a_url_prefix(engine):
+def test_personal_card_page_works_under_a_url_prefix(engine):
     with engines.running(replace(engines.fresh(engine), public=True, public_url=f"{HOST}/xqdj")) as app:
         with app.app_context():
             card = f"/xqdj/c/{issue_card(member('罗耀祥'), by=account('lin'), at=now()).code}"

@@ -87,7 +87,7 @@ def test_resubmitted_edit_form_with_changed_values_shows_a_version_conflict(visi
 
 
 @pytest.mark.own_app
-def test_response_is_replayed_only_for_the_same_user_and_url_and_if_it_sets_no_cookie(app, visitor):
+def test_stored_response_is_replayed_only_for_the_same_user_and_url_and_never_with_cookies(app, visitor):
     numbers = count()
 
     @app.post("/served/<way>")

@@ -3,13 +3,13 @@
 from xiqiao.core.http.ids import code_for, id_in, id_of, is_proved, ticked_ids
 
 
-def test_id_of_accepts_only_positive_32_bit_integers():
+def test_id_parser_accepts_only_positive_32_bit_integers():
     assert (id_of("7"), id_of("2147483647")) == (7, 2147483647)
     for text in ("2147483648", "0", "-7", "", " 7", "７", "seven", "9" * 5000):
         assert id_of(text) is None, text
 
 
-def test_signed_code_is_valid_only_for_its_row_purpose_and_nonce(app):
+def test_signed_code_is_invalid_for_another_id_or_purpose_or_nonce(app):
     with app.app_context():
         code = code_for("card", 7, "nonce")
         assert (id_in(code), is_proved(code, "card", 7, "nonce")) == (7, True)

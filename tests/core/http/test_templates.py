@@ -31,7 +31,7 @@ def test_templates_changed_on_disk_do_not_affect_a_running_app(monkeypatch, tmp_
         assert app.test_client().get("/sign-in").status_code == 200
 
 
-def test_inlined_cell_renders_the_same_as_the_macro(app):
+def test_inlined_jinja_cell_macro_renders_the_same_html_as_a_normal_call(app):
     for call in CELLS:
         source = f"{{% call {call} %}}{{% set word = '<b>' %}}{{{{ word }}}}{{% endcall %}}"
         in_place = app.jinja_env.from_string(source)
@@ -40,6 +40,6 @@ def test_inlined_cell_renders_the_same_as_the_macro(app):
         assert in_place.render(values) == by_macro.render(values) != "", call
 
 
-def test_variable_set_in_an_inlined_cell_does_not_leak(app):
+def test_variable_does_not_leak_out_of_an_inlined_jinja_cell_macro(app):
     row = '{% set word = "外" %}{% call cell("单位") %}{% set word = "内" %}{{ word }}{% endcall %}{{ word }}'
     assert app.jinja_env.from_string(row).render().endswith("<span>内</span></td>外")

@@ -24,7 +24,7 @@ def read(statement, times=1):
     return values
 
 
-def test_the_statements_of_a_page_stay_prepared(visitor, in_db):
+def test_prepared_sql_statements_are_kept_between_requests(visitor, in_db):
     member = visitor("hebo")
     for _ in range(7):
         member.open("/")
@@ -60,7 +60,7 @@ def test_read_only_connection_refuses_writes_even_after_set_read_write(context):
         assert read(NAME) == ["冯月好"]
 
 
-def test_reading_works_again_after_a_lost_connection(context):
+def test_database_can_be_read_again_after_a_lost_connection(context):
     with reading(), db.engine.connect() as lost:
         process = lost.scalar(text("SELECT pg_backend_pid()"))
         read(f"SELECT pg_terminate_backend({process}, 5000)")
@@ -69,7 +69,7 @@ def test_reading_works_again_after_a_lost_connection(context):
     assert read(NAME) == ["冯月好"]
 
 
-def test_refuse_if_in_use_drops_all_prepared_statements(context):
+def test_check_for_a_database_in_use_drops_all_prepared_statements(context):
     read(NAME, times=7)
     assert NAME in read(PREPARED)
     with reading(), db.engine.connect() as server:

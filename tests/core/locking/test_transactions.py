@@ -23,7 +23,7 @@ on_sqlite = pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 
 
 @on_sqlite
-def test_reading_does_not_wait_while_another_program_holds_the_lock(visitor, in_db, settings, statements):
+def test_page_view_does_not_wait_while_another_program_locks_the_database(visitor, in_db, settings, statements):
     """The last-seen stamp, which a page writes now and then, is given up; the next action waits as long as always."""
     person, long_ago = visitor("hebo"), now() - timedelta(minutes=4)
     in_db(lambda: db.session.execute(update(Session).values(seen_at=long_ago)))

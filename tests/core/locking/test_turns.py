@@ -22,7 +22,7 @@ def has_ended(thread, within=30):
     return not thread.is_alive()
 
 
-def test_reader_waits_until_the_previous_turn_ends(monkeypatch):
+def test_read_request_waits_until_the_previous_request_ends_its_turn(monkeypatch):
     monkeypatch.setattr(turns, "TURN_SECONDS", 600)
     gate = turns.Turns()
     with gate.turn():
@@ -31,13 +31,13 @@ def test_reader_waits_until_the_previous_turn_ends(monkeypatch):
     assert has_ended(second)
 
 
-def test_reader_stops_waiting_for_a_slow_reader():
+def test_queued_read_request_proceeds_if_the_previous_one_takes_too_long():
     gate = turns.Turns()
     with gate.turn():
         assert has_ended(next_reader(gate))
 
 
-def test_reader_gives_up_its_turn_when_it_opens_a_write_transaction(context, monkeypatch):
+def test_opening_a_write_transaction_lets_the_next_read_request_proceed(context, monkeypatch):
     monkeypatch.setattr(turns, "TURN_SECONDS", 600)
     gate = turns.Turns()
     with gate.turn(), own_transaction(db.engine):

@@ -73,7 +73,7 @@ LEFT 2026年7月1日 仿宋16 left_indent=295
     )
 
 
-def test_signature_is_indented_by_its_length_but_right_aligned_in_templates():
+def test_word_signature_is_indented_by_its_length_unless_it_is_a_placeholder():
     assert (
         outline(*(blocks.Signed(author, "7月1日") for author in ("委" * 10, "委" * 27, "{{ 单位 }}")), blocks.Gap())
         == """
@@ -89,7 +89,7 @@ JUSTIFY
     )
 
 
-def test_signatures_are_set_two_per_line_and_share_one_date_if_there_are_more_than_two():
+def test_word_document_has_two_signatures_per_line():
     assert (
         outline(blocks.Signatures("甲乙"), blocks.Signatures("甲乙丙", has_seal=True), blocks.Gap())
         == """
@@ -106,7 +106,7 @@ JUSTIFY
     )
 
 
-def test_page_breaks_do_not_split_a_short_table_or_separate_a_table_from_its_signature():
+def test_word_document_keeps_short_tables_whole_and_signatures_with_their_table():
     assert (
         outline(
             blocks.Facts([("地点", "一\n二")]),
@@ -189,7 +189,7 @@ def test_photographs_are_placed_two_per_row_and_tall_ones_are_scaled_down():
     ]
 
 
-def test_each_paper_starts_a_new_page_but_its_copies_share_that_page():
+def test_each_paper_in_a_word_file_starts_a_new_page_but_its_copies_do_not():
     document = drawn(Paper("甲", []), Paper("乙", [paragraph("一"), blocks.Signed("办", "日")], copies=2))
     assert (
         "\n".join(["", *map(described, document.paragraphs), ""])
@@ -208,7 +208,7 @@ LEFT 日 仿宋16 left_indent=394
     assert document.sections[0].footer.paragraphs[0].text == ""
 
 
-def test_first_paper_sets_the_page_orientation_and_margins():
+def test_page_layout_of_a_word_file_is_taken_from_its_first_paper():
     for options, sizes in (
         ({}, "PORTRAIT 210 297 25 25 28 26 14"),
         ({"is_letter": True}, "PORTRAIT 210 297 37 35 28 26 24"),

@@ -51,7 +51,7 @@ def test_search_ranks_closest_hits_first_and_links_to_the_full_list(found):
     ]
 
 
-def test_single_letters_homophones_and_honorifics_match_only_names_of_people(found):
+def test_search_by_initial_or_homophone_or_honorific_finds_only_people(found):
     for group in ("人", "活动"):
         offer(group, "温 老林 林 jiaxing 12月党课 12月课 jiaxin")
     offer(CONTENT, "jia 1党课12月")
@@ -70,7 +70,7 @@ def test_hit_distance_is_summed_over_the_search_words():
     assert Hit("AED 站", "/").distance(["ae", "站", "x"]) == 4
 
 
-def test_catalogue_returns_one_hit_more_than_is_shown():
+def test_search_catalogue_returns_one_more_result_than_the_page_shows():
     assert [*Catalogue(enumerate(["甲", "乙", *["甲乙"] * 5])).first("甲乙")] == [2, 3, 4, 5]
 
 
@@ -117,7 +117,7 @@ def test_search_words_for_dates_and_units_are_normalised(read, cases):
     assert {text: read(text) for text in cases} == cases
 
 
-def test_search_conditions_match_the_typed_words(context):
+def test_sql_conditions_of_the_search_match_the_typed_words(context):
     title, day = literal("东一 5%_/ 12月12日"), today()
     for condition, fitting, other in (
         (has_all_words(2, literal("党课"), title), "党课 东一|5%_/ 课", "党课 西一|东%5 课|东_ 课|课 2日"),
@@ -142,7 +142,7 @@ def test_search_for_today_follows_the_current_date(person, monkeypatch):
         assert find_rows(build, ["今天"], person("hebo")) == [(today(),)]
 
 
-def test_search_key_is_matched_against_only_the_first_five_typed_words(context):
+def test_search_ignores_words_after_the_fifth(context):
     assert search_key("A红棉", "Ｂ") == " a红棉 ahongmian ahm b"
     key = literal(unit_search_key("樵东村东一支部", "东一"))
     for text, is_matching, is_named in (

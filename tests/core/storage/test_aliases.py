@@ -6,7 +6,7 @@ from sqlalchemy import column, table
 from sqlalchemy.sql.elements import ColumnClause
 
 
-def test_a_second_thread_waits_until_the_columns_of_an_alias_are_known(app, monkeypatch):
+def test_column_lookup_on_a_table_alias_is_thread_safe(app, monkeypatch):
     unit = table("unit", column("id"), column("name"), column("path"))
     alias, second = unit.alias(), []
     middle, proxies = alias.c.name, alias.c.name._expanded_proxy_set

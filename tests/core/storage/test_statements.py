@@ -72,7 +72,7 @@ def pages_of(visitor):
 
 @pytest.mark.both_engines
 @pytest.mark.parametrize("pair", PAIRS)
-def test_users_with_the_same_roles_share_statements_but_see_their_own_data(visitor, in_db, monkeypatch, pair):
+def test_users_with_the_same_roles_share_cached_sql_but_see_their_own_data(visitor, in_db, monkeypatch, pair):
     in_db(work_in_both_villages)
     in_db(lambda: give_only(PAIRS[pair]))
     first, second = map(visitor, PAIRS[pair])
@@ -89,7 +89,7 @@ def test_users_with_the_same_roles_share_statements_but_see_their_own_data(visit
 
 
 @pytest.mark.both_engines
-def test_shared_statement_does_not_leak_rows_between_villages(visitor, in_db):
+def test_cached_sql_statement_does_not_leak_rows_between_villages(visitor, in_db):
     in_db(work_in_both_villages)
     built.clear()
     for login, own, other in (("wen", 1, 2), ("jie", 2, 1)):
@@ -108,6 +108,6 @@ def test_meetings_query_uses_the_given_person_instead_of_the_signed_in_user(app,
         assert [[meeting.id for meeting in db.session.scalars(each)] for each in statements_of_both] == [[1], [2]]
 
 
-def test_stand_in_person_raises_on_a_role_check_for_a_specific_unit():
+def test_placeholder_user_raises_type_error_if_asked_for_a_role_at_a_unit():
     with pytest.raises(TypeError):
         StandIn((Role.SECRETARY,), is_member=True).holds("secretary", at=object())

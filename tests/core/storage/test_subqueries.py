@@ -10,7 +10,7 @@ from xiqiao.organisation.models import Unit
 pytestmark = pytest.mark.both_engines
 
 
-def test_is_among_selects_the_same_rows_as_sql_in(context):
+def test_subquery_helper_selects_the_same_rows_as_the_sql_in_operator(context):
     every_id = set(db.session.scalars(select(Unit.id)))
     for ids in ({1, 2}, {3}, set()):
         condition = is_among(Unit.id, select(Unit.id).where(Unit.id.in_(ids)))
@@ -18,7 +18,7 @@ def test_is_among_selects_the_same_rows_as_sql_in(context):
         assert set(db.session.scalars(select(Unit.id).where(~condition))) == every_id - ids
 
 
-def test_is_among_uses_the_primary_key_index(context):
+def test_subquery_helper_uses_the_primary_key_index(context):
     query = select(Unit.name).where(is_among(Unit.id, select(Unit.parent_id).where(Unit.short_name == "东一")))
     sql = query.compile(db.engine, compile_kwargs={"literal_binds": True})
     if db.engine.dialect.name == "sqlite":

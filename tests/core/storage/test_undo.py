@@ -69,7 +69,7 @@ def test_latest_undo_record_is_found_and_expired_records_are_deleted(context):
     assert [act and (act.about, act.at) for act in acts] == [("act", end), ("act", end), None]
 
 
-def test_guard_refuses_an_undo_only_if_it_would_cause_a_contradiction(context, monkeypatch):
+def test_undo_is_refused_only_if_it_would_make_the_data_inconsistent(context, monkeypatch):
     with remembered("act", now()):
         account("feng").name = "别人"
     act = remembered_act("act", LONG_AGO)
@@ -81,7 +81,7 @@ def test_guard_refuses_an_undo_only_if_it_would_cause_a_contradiction(context, m
 
 
 @pytest.mark.both_engines
-def test_undo_may_restore_an_old_contradiction_but_not_cause_a_new_one(context, monkeypatch):
+def test_undo_may_restore_an_old_inconsistency_but_not_cause_a_new_one(context, monkeypatch):
     monkeypatch.setattr("xiqiao.core.storage.undo._guards", {})
     is_feng = Account.name == "冯月好"
     guard_undo(Account, select(Account.id.label("named")).where(is_feng))
@@ -97,7 +97,7 @@ def test_undo_may_restore_an_old_contradiction_but_not_cause_a_new_one(context, 
     assert take_back(act)
 
 
-def test_a_guard_with_a_scope_reads_only_the_changed_rows(context, monkeypatch):
+def test_scoped_undo_guard_checks_only_the_changed_rows(context, monkeypatch):
     monkeypatch.setattr("xiqiao.core.storage.undo._guards", {})
     guard_undo(Account, select(Account.id), scope=(Account.id, Account.id))
     with remembered("act", now()) as act:

@@ -41,13 +41,13 @@ def test_cleaning_normalises_lookalikes_and_drops_invisible_characters(text, exp
 @example("甲\ufe0f\u200d👩")
 @example("👨\u200b\u200d👩")
 @example("吉\u200b\U000e0100")
-def test_cleaning_is_idempotent_and_document_text_is_valid_xml(text):
+def test_text_cleaning_is_idempotent_and_gives_text_that_is_valid_in_xml(text):
     clean_text = cleaned(text)
     assert cleaned(clean_text) == clean_text == for_documents(clean_text)
     etree.Element("text").text = for_documents(text)
 
 
-def test_every_radical_becomes_the_character_that_it_looks_like():
+def test_every_cjk_radical_is_mapped_to_an_ordinary_character():
     """One character each, which is no radical; the names that Unicode gives both are no help: 2E80 and 2E9A have none."""
     assert len(RADICALS) == 114 + 214
     blocks = range(0x2E80, 0x2FE0)
@@ -63,7 +63,7 @@ def test_every_radical_becomes_the_character_that_it_looks_like():
         "1\u00ad2\u200b3\ufe0f": "123", " 5　": "5", " 5 ": "5", " 1--2 ": "1-2",
     }.items(),
 )  # fmt: skip
-def test_plain_signs_normalises_full_width_digits_and_punctuation(text, read):
+def test_full_width_digits_and_punctuation_are_normalised(text, read):
     assert plain_signs(text) == read
 
 
@@ -78,7 +78,7 @@ def test_lookalike_words_are_equal_after_folding(text, other_text):
     assert folded(text) == folded(other_text)
 
 
-def test_word_excel_and_feed_exports_tolerate_stored_invalid_characters():
+def test_exports_drop_invalid_characters_from_stored_text():
     """Text of years ago may hold what is dropped today."""
     text, moment = "甲\ufffe\uffff\x01\ud83d乙", datetime(2026, 12, 18, tzinfo=UTC)
     facts, rows = Facts([(text, text)]), Table((text,), ((text,),), (60,))
@@ -90,5 +90,5 @@ def test_word_excel_and_feed_exports_tolerate_stored_invalid_characters():
     assert "SUMMARY:甲乙" in feed.decode()
 
 
-def test_unspaced_drops_spaces_and_normalises_dots_and_case():
+def test_text_normalisation_drops_spaces_and_unifies_dots_and_case():
     assert unspaced("古　丽．Ａli") == "古丽·ali"

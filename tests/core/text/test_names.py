@@ -19,7 +19,7 @@ def test_pinyin_key_uses_the_surname_reading_of_a_character(name, sound):
     assert pinyin_key(name).startswith(sound.ljust(6, "0"))
 
 
-def test_stroke_order_sorts_by_surname_and_keeps_equal_surnames_together():
+def test_sorting_names_by_stroke_count_keeps_equal_surnames_together():
     names = ["李小明", "丁一", "王小二", "王一", "张三", "欧阳修", "李一", "何大", "何一", "吴三", "王鹏", "王二"]
     ordered = sorted(names, key=strokes_key)
     assert " ".join(ordered) == "丁一 王一 王二 王小二 王鹏 何一 何大 吴三 张三 李一 李小明 欧阳修"
@@ -49,7 +49,7 @@ def test_plain_name_removes_spaces_only_from_chinese_names():
     assert [*map(plain_name, ("李　明", "李丽 华", "古丽．买买提"))] == ["李明", "李丽华", "古丽·买买提"]
 
 
-def test_is_among_finds_a_name_in_any_format_of_name_list():
+def test_name_is_found_in_a_list_of_people_however_the_list_is_typed():
     lines = "罗 耀 祥|冯月好、罗耀祥同志|冯月好 罗耀祥|罗 耀 祥 冯月好|冯月好和罗耀祥|1. 冯月好 2. 罗耀祥|监票人：罗耀祥（东一）"
     for people in lines.split("|"):
         assert is_among("1. 罗 耀 祥", people), people
@@ -82,7 +82,7 @@ def test_is_among_finds_a_name_in_any_format_of_name_list():
         "何秀英(大)": "何秀英（大）", "李明（女）；": "李明", "1、“李明”同志": "李明", "Li Ming": "Li Ming", "A Li": "A Li", "十二、谭笑(兼)": "谭笑", "一鸣": "一鸣", "郑吉\U000e0100祥": "郑吉\U000e0100祥", "𡈽田": "𡈽田", "": "",
     }.items(),
 )  # fmt: skip
-def test_registered_name_strips_numbering_titles_and_notes(text, name):
+def test_numbering_and_titles_and_notes_are_stripped_from_a_typed_name(text, name):
     assert registered_name(text) == name
 
 
