@@ -272,7 +272,7 @@ REVISIONS = {None: "还是空的", "0034": "来自首次发布以前", "9999": "
 
 
 @pytest.mark.parametrize("stored_revision", REVISIONS)
-def test_unknown_schema_revision_fails_readyz_doctor_and_upgrade(run, app, stored_revision):
+def test_unknown_schema_revision_makes_doctor_upgrade_and_the_readyz_check_fail(run, app, stored_revision):
     with app.app_context():
         assert schema.why_not_served() is None  # the first state, and the control
         if stored_revision is None:

@@ -134,7 +134,7 @@ def test_restoring_a_postgresql_backup_on_sqlite_asks_for_database_url(town, url
         assert "演练通过" in run(app, "backup", "drill", name)
 
 
-def test_move_stops_at_a_value_that_postgresql_cannot_hold_and_names_it(town, url):
+def test_move_to_postgresql_fails_and_names_the_row_if_a_value_is_too_long(town, url):
     for value, fault in (
         (f"'{'长' * 300}'", "表 unit 里 id=3 的一行搬不过去：name 有 300 个字"),
         (f"'东{' ' * 300}'", "表 unit 里 id=3 的一行搬过去以后不一致"),  # PostgreSQL cuts spaces off without a word
@@ -146,7 +146,7 @@ def test_move_stops_at_a_value_that_postgresql_cannot_hold_and_names_it(town, ur
     assert "已搬完并核对" in move(url)
 
 
-def test_killed_move_to_postgresql_or_back_can_be_run_again(town, url):
+def test_database_move_to_or_from_postgresql_can_be_rerun_after_being_killed(town, url):
     def kill_at(module, name, target):
         def act():
             setattr(module, name, lambda *_: os.kill(os.getpid(), signal.SIGKILL))
@@ -176,7 +176,7 @@ def test_killed_move_to_postgresql_or_back_can_be_run_again(town, url):
     assert not list(town.glob(".part-*"))
 
 
-def test_move_to_postgresql_is_refused_for_a_non_empty_target_a_running_server_or_a_bad_url(town, monkeypatch):
+def test_move_to_postgresql_is_refused_if_a_database_is_in_use_or_the_url_is_invalid(town, monkeypatch):
     other_town = engines.fresh("postgresql")
     with in_use() as app:
         assert "已经有别的数据" in run(app, "move-database", other_town.database_url, code=1)

@@ -44,7 +44,7 @@ def local(words: str) -> datetime:
 
 
 @pytest.mark.parametrize("at", NIGHTS)
-def test_next_night_is_two_am_local_time(at):
+def test_nightly_job_is_due_at_2_am_local_time(at):
     assert next_night(local(at)) == local(NIGHTS[at])
 
 
@@ -163,7 +163,7 @@ def test_restarts_after_downtime_schedule_only_one_next_nightly_job(context):
     assert [job.due_at for job in waiting()][1:] == [next_night(now())]
 
 
-def test_sweep_keeps_recent_rows_and_those_that_need_attention(context):
+def test_nightly_cleanup_keeps_recent_rows_and_those_that_need_attention(context):
     at = now()
     added_rows = []
 
@@ -236,7 +236,7 @@ def test_nightly_problems_appear_on_the_admin_desk_but_chat_messages_omit_the_de
     assert "夜间检查发现问题" not in visitor("axi").open("/")
 
 
-def test_jobs_scheduled_by_a_wrong_clock_are_brought_forward(context, monkeypatch):
+def test_jobs_scheduled_far_ahead_by_a_wrong_clock_are_rescheduled(context, monkeypatch):
     """Neither the night's nor the digest's: what waits for a day far ahead is brought forward."""
     monkeypatch.setitem(current_app.config, "CHANNEL_URLS", "one://")
     at = now()
@@ -251,7 +251,7 @@ def test_jobs_scheduled_by_a_wrong_clock_are_brought_forward(context, monkeypatc
     assert len(db.session.scalars(select(Job)).all()) == 2
 
 
-def test_nightly_job_brings_a_far_future_calendar_job_forward(context):
+def test_nightly_job_reschedules_a_calendar_job_that_is_due_too_far_ahead(context):
     queue_job(KEEP_UP, now() + timedelta(days=400))
     db.session.commit()
     night.nightly()

@@ -73,7 +73,7 @@ def install_with(calls, tmp_path, monkeypatch):
     return install
 
 
-def test_a_first_installation_prints_slips_and_starts_the_service(calls, bundle, tmp_path):
+def test_first_installation_prints_activation_codes_and_starts_the_service(calls, bundle, tmp_path):
     assert "http://10.0.0.8:5000" in systemd.install(upgrade=True)
     assert (tmp_path / "printed").read_text("utf-8").count("激活码") == 4
     assert "systemctl restart xiqiao" in calls
@@ -109,7 +109,7 @@ def test_setting_public_url_installs_the_public_server_beside_the_intranet(insta
     assert "Wants" not in (tmp_path / "unit").read_text()
 
 
-def test_hand_written_public_service_unit_is_left_unchanged(install_with, tmp_path):
+def test_hand_written_systemd_unit_of_the_public_server_is_left_unchanged(install_with, tmp_path):
     copied = "[Service]\nEnvironment=HOST=127.0.0.1\n"
     (tmp_path / "xiqiao-public.service").write_text(copied)
     assert "仍用自己写的" in install_with(PUBLIC_URL)
@@ -147,7 +147,7 @@ def test_install_fails_if_another_program_holds_the_port(install_with, monkeypat
             install_with("https = true")
 
 
-def test_bundle_uses_the_instance_folder_beside_it_unless_it_contains_an_older_one(bundle):
+def test_bundle_prefers_an_existing_instance_folder_inside_it_to_the_one_beside_it(bundle):
     assert instance_folder() == bundle.with_name("xiqiao-instance")
     with pytest.raises(BadSettings, match=r"请先启动一次（sh start\.sh）"):
         load_settings()

@@ -12,7 +12,7 @@ from xiqiao.operations.backups.actions import create_backup
 from xiqiao.operations.job_status import JOB_NAMES
 
 
-def test_system_page_hides_the_audit_head_while_judges_score(visitor, in_db):
+def test_system_page_hides_the_audit_log_head_while_judges_are_scoring(visitor, in_db):
     with in_db:
         round_, stations = scoring("东一")
         all_submitted(round_, stations)
@@ -46,7 +46,7 @@ def test_every_job_kind_has_a_display_name():
     assert handlers.keys() == JOB_NAMES.keys()
 
 
-def test_missing_worker_is_shown_on_the_admin_desk_and_the_import_page(visitor, in_db):
+def test_admin_desk_and_import_page_warn_if_no_worker_is_running(visitor, in_db):
     with in_db:
         batch = Batch(
             kind="members", name="名册.xlsx", digest="x", day=today(), by_id=1, by_name="周", received_at=now()

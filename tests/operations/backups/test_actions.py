@@ -55,7 +55,7 @@ def test_backup_contains_the_database_and_attachments_with_their_digests(run, ap
 
 
 @pytest.mark.both_engines
-def test_a_drill_leaves_nothing_behind(app, backup, engine, tmp_path, monkeypatch):
+def test_backup_drill_leaves_no_temporary_files_or_databases(app, backup, engine, tmp_path, monkeypatch):
     monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
     monkeypatch.setattr("secrets.token_hex", lambda _: "of_this_test")  # others drill on the same server meanwhile
     with app.app_context():
@@ -107,7 +107,9 @@ def test_tampered_attachment_fails_the_drill_but_not_the_restore(run, backup, at
     assert (code, "有 1 个附件坏了，已改用别处完好的" in output) == (0, True)
 
 
-def test_drill_and_restore_ignore_stray_files_and_manifest_paths(run, backup, attachment, settings):
+def test_backup_drill_and_restore_ignore_stray_files_and_unsafe_paths_in_the_manifest(
+    run, backup, attachment, settings
+):
     for folder in (backup.folder, backup.files, backup.files / attachment[:2]):
         (folder / "desktop.ini").write_bytes(b"x")
     backup.manifest["contents"]["../../secret_key"] = {"sha256": "x", "octets": 1}
@@ -235,7 +237,7 @@ def test_backup_is_consistent_during_concurrent_writes(app, in_db, attachment):
 
 
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
-def test_the_password_is_never_on_a_command_line(app, monkeypatch):
+def test_database_password_is_not_passed_on_the_pg_dump_command_line(app, monkeypatch):
     run = Mock(return_value=Mock(returncode=0))
     monkeypatch.setattr("subprocess.run", run)
     for url in ("postgresql+psycopg://xiqiao:s3cr3t%2F@db:5432/xiqiao", "postgresql://db/xiqiao?password=s3cr3t%2F"):

@@ -25,7 +25,7 @@ from xiqiao.operations.schema import MIGRATIONS
 from xiqiao.organisation.models import Unit
 
 
-def test_records_constant_lists_every_table_with_attachments():
+def test_every_table_with_attachments_is_listed_in_the_records_constant():
     tables = [
         table
         for table in db.metadata.tables.values()
@@ -36,7 +36,9 @@ def test_records_constant_lists_every_table_with_attachments():
 
 
 @pytest.mark.both_engines
-def test_restore_uses_any_intact_copy_and_reports_lost_attachments(app, run, in_db, settings, tmp_path, monkeypatch):
+def test_restore_replaces_damaged_attachments_with_intact_copies_and_lists_the_lost_ones(
+    app, run, in_db, settings, tmp_path, monkeypatch
+):
     def attach():
         files = [stored_file(seed) for seed in range(4)]
         unit = db.session.get_one(Unit, 3)
@@ -121,7 +123,7 @@ def test_word_file_gets_a_placeholder_for_a_lost_picture(context):
     assert Image.open(io.BytesIO(as_jpeg("0" * 64, (40, 30)))).size == (40, 30)
 
 
-def test_storing_the_original_again_repairs_a_damaged_file(context, settings):
+def test_damaged_attachment_is_repaired_when_the_same_content_is_stored_again(context, settings):
     digest = store_content(b"a photograph")
     damage(settings.files_folder, digest)
     store_content(b"a photograph")

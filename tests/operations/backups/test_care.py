@@ -81,7 +81,7 @@ def test_backup_as_root_does_not_chown_other_files_in_a_shared_folder(house, tmp
 
 
 @with_owners
-def test_refusal_to_serve_as_root_suggests_the_program_not_the_wrapper(monkeypatch, tmp_path):
+def test_error_on_serving_as_root_suggests_a_command_that_does_not_use_the_wrapper_script(monkeypatch, tmp_path):
     monkeypatch.setattr(command_lines, "WRAPPER_PATH", tmp_path)
     monkeypatch.setattr(command_lines, "owner_to_keep", lambda _: tmp_path.stat())
     with pytest.raises(
@@ -181,7 +181,7 @@ def test_backup_folder_of_another_installation_is_refused(app, tmp_path):
         assert create_backup().name != find_backup(own_backup.name).name
 
 
-def test_suggested_command_names_a_non_default_instance_folder(app, tmp_path, monkeypatch):
+def test_suggested_command_includes_the_instance_folder_unless_it_is_the_default(app, tmp_path, monkeypatch):
     folder = tmp_path / "镇 里"
     app.config["SETTINGS"] = replace(app.config["SETTINGS"], instance=folder)
     monkeypatch.setattr(schema, "stored_revision", lambda: "0035")

@@ -39,7 +39,7 @@ def test_compatible_pg_dump_is_used(install, client_version, server_version):
 
 
 @pytest.mark.parametrize(("client_version", "server_version"), [(17, 15), (18, 16), (15, 16), (16, 18)])
-def test_incompatible_pg_dump_is_refused_or_replaced(install, client_version, server_version):
+def test_incompatible_pg_restore_is_refused_until_a_matching_one_is_installed(install, client_version, server_version):
     install(client_version)
     with pytest.raises(BackupFault, match=f"apt-get install postgresql-client-{server_version}"):
         client_path("pg_restore", server(server_version))

@@ -91,7 +91,7 @@ def test_interrupted_backup_leaves_no_files_once_the_next_backup_has_run(
 
 @pytest.mark.both_engines
 @pytest.mark.usefixtures("file_clock")
-def test_leftover_files_are_deleted_unless_another_copy_is_in_progress(app, attachment, settings):
+def test_backup_deletes_leftover_files_unless_another_backup_is_running(app, attachment, settings):
     """A restore's copy of the database, too: nobody else would ever remove it."""
     settings.backups.mkdir()
     upload = settings.files_folder / attachment[:2] / ".part-abc"
@@ -111,7 +111,7 @@ def test_leftover_files_are_deleted_unless_another_copy_is_in_progress(app, atta
     assert upload.exists()  # somebody may be writing it
 
 
-def test_without_file_locks_only_old_leftovers_are_deleted(app, attachment, settings, monkeypatch):
+def test_backup_deletes_only_old_leftovers_if_file_locks_are_unavailable(app, attachment, settings, monkeypatch):
     monkeypatch.setattr("xiqiao.operations.backups.copy_lock.fcntl", None)
     for name, age in ((".part-old", 3 * 86400), (".part-young", 3600), (".part-ahead", -400 * 86400)):
         part = settings.backups / name
@@ -123,7 +123,7 @@ def test_without_file_locks_only_old_leftovers_are_deleted(app, attachment, sett
 
 
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
-def test_leftover_database_of_a_killed_drill_is_dropped(context, backup, settings):
+def test_database_left_by_a_killed_restore_drill_is_dropped(context, backup, settings):
     database = databases.restore_dump(backup.folder)
     with copying(settings.backups, lambda _: None):
         create_backup()

@@ -47,7 +47,7 @@ def test_each_backup_is_complete_although_attachments_are_shared_by_hard_links(c
     assert "硬链接" not in warnings()
 
 
-def test_backup_takes_an_intact_copy_of_each_damaged_or_lost_attachment(context, disk, settings):
+def test_new_backup_contains_intact_copies_of_damaged_or_lost_attachments(context, disk, settings):
     digests = [stored_file(seed).digest for seed in range(3)]
     first = create_backup()
     damage(first.files, digests[0])

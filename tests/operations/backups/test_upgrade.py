@@ -132,7 +132,7 @@ def children() -> int | None:
         return count
 
 
-def test_upgrade_backs_up_drills_and_migrates_an_older_database(run, app, migrations):
+def test_upgrade_makes_a_verified_backup_and_migrates_an_older_database(run, app, migrations):
     with app.app_context():
         assert schema.is_older(stored_revision())
         former_revision = stored_revision()
@@ -338,7 +338,7 @@ def test_data_entered_in_earlier_releases_survive_the_upgrade(context):
     assert db.session.scalars(select(Member.name).where(has_name("罗耀祥"))).all() == ["罗\u3000耀祥"]
 
 
-def test_upgrade_revives_expired_cards_unless_they_were_replaced(context):
+def test_upgrade_reactivates_expired_personal_cards_unless_they_were_replaced(context):
     kept_card, lost_card, newer = (
         issue_card(member(name), by=person("lin"), at=now()) for name in ("何炳坤", "罗耀祥", "罗耀祥")
     )
@@ -352,7 +352,7 @@ def test_upgrade_revives_expired_cards_unless_they_were_replaced(context):
     assert [card_of(code) is not None for code in codes] == [True, False, True]
 
 
-def test_upgrade_preserves_which_indicator_of_a_sheet_was_reopened(context):
+def test_reopened_indicator_of_a_score_sheet_stays_reopened_after_the_upgrade(context):
     round_, _ = announced()
     sheet, contested = submitted_sheets(1)[0], indicator(round_, "3")
     reopening = reopen_sheet(sheet, "异议成立", only=contested, by=person("lin"), at=now())
@@ -363,7 +363,7 @@ def test_upgrade_preserves_which_indicator_of_a_sheet_was_reopened(context):
     assert reopened_ids(db.session.get_one(ScoreSheet, key)) == expected
 
 
-def test_upgrade_derives_outcome_flags_from_stored_sentences(context):
+def test_upgrade_derives_flags_such_as_is_taken_back_from_stored_sentences(context):
     round_, (station, *_) = scoring()
     for judge, reason in (("judge-a", "评委本人撤回"), ("judge-b", "看错")):
         reopen_sheet(submitted(round_, station, judge), reason, **office())
@@ -382,7 +382,7 @@ def test_upgrade_derives_outcome_flags_from_stored_sentences(context):
         assert db.session.scalars(select(ActEvent.event_id).where(flag)).all() == [number]
 
 
-def test_upgrade_fills_recusal_ties_only_from_generated_reasons(context):
+def test_upgrade_copies_a_recusal_reason_to_the_tie_column_only_if_it_was_generated(context):
     round_, (first, *_) = scoring()
     reasons = {
         "judge-a": "任东一副书记",
@@ -400,7 +400,7 @@ def test_upgrade_fills_recusal_ties_only_from_generated_reasons(context):
     assert ties == {"评委a": "任东一副书记", "评委b": "", "评委c": "组织关系在东一", "评委d": ""}
 
 
-def test_upgrade_derives_deferred_votes_and_void_tasks_from_stored_sentences(context):
+def test_upgrade_keeps_deferred_votes_deferred_and_void_tasks_void(context):
     meeting = ready("东一")
     present_count = len([line for line in voters(meeting) if line.was_there])
     for is_deferred in (True, False):
@@ -415,7 +415,7 @@ def test_upgrade_derives_deferred_votes_and_void_tasks_from_stored_sentences(con
 
 
 @pytest.mark.both_engines
-def test_upgrade_takes_the_issuer_of_open_slips_from_the_audit_log(context):
+def test_upgrade_finds_the_issuer_of_each_valid_activation_slip_in_the_audit_log(context):
     for holder, issuer in (("hebo", "axi"), ("hebo", "feng"), ("mai", "axi")):
         issue_slip(person(holder), by=person(issuer), at=now())
     expected = [person("feng").id, person("axi").id]

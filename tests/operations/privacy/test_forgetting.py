@@ -51,7 +51,7 @@ def with_a_joined_report():
     return first.id, receipt_url(first)
 
 
-def test_office_erases_the_reporters_of_a_matter_and_its_joined_reports(visitor, in_db):
+def test_office_can_erase_the_reporters_of_a_matter_and_of_reports_joined_to_it(visitor, in_db):
     key, receipt = in_db(with_a_joined_report)
     assert "何炳坤" not in visitor("chen").open(f"/matters/{key}"), "who only reads the matter sees no reporter"
     zhou, path = visitor("zhou"), f"/matters/{key}/reporter/removal"
@@ -131,7 +131,7 @@ def switch_off_as_the_upgrade_does():
     )
 
 
-def test_desk_proposes_automatic_erasure_after_an_upgrade_until_answered(visitor, in_db):
+def test_desk_proposes_automatic_erasure_of_reporters_until_the_office_decides(visitor, in_db):
     lin, path = visitor("lin"), "/privacy/forgetting"
     assert (path in lin.open("/"), in_db(lambda: in_force(FORGETTING))) == (False, True)
     for answer in ("off", "on"):

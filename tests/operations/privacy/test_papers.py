@@ -15,7 +15,7 @@ from xiqiao.operations.privacy.settings import FORGETTING, MONTHS_KEPT
 PAPER = "/system/self-check"
 
 
-def test_report_form_links_to_a_privacy_notice_with_the_current_rules(visitor, in_db):
+def test_privacy_notice_for_reporters_shows_the_current_retention_rules(visitor, in_db):
     in_db(lambda: switch(True))
     villager = visitor()
     assert 'href="/privacy"' in villager.open(f"/s/{in_db(code_of)}")
@@ -33,7 +33,7 @@ def readers_of(beginning):
     return readers
 
 
-def test_privacy_notice_says_that_town_readers_see_the_yearbook_roll(visitor, in_db):
+def test_privacy_notice_says_that_town_readers_see_the_member_list_in_the_yearbook(visitor, in_db):
     address = in_db(lambda: f"/meetings/books/{unit('东一').id}/book?year={today().year}")
     assert "姓名 性别 身份 入党日期 转正日期 党小组" in visitor("ji").open(address).words
     readers = in_db(lambda: readers_of("党员名册"))
@@ -48,7 +48,7 @@ def test_privacy_notice_says_that_a_task_owner_sees_the_problem_behind_the_task(
     assert "责任人看得到这一项查出的问题" in in_db(lambda: readers_of("批评"))
 
 
-def test_security_paper_shows_the_current_values_of_the_installation(visitor, in_db, run):
+def test_security_document_shows_the_current_settings_of_the_installation(visitor, in_db, run):
     axi = visitor("axi")
     assert f'href="{PAPER}"' in axi.open("/system")
     first = axi.open(PAPER).words

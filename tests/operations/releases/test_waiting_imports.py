@@ -35,7 +35,7 @@ def press(office, path, action, **values):
         read(office.app, path)
 
 
-def test_each_waiting_import_opens_and_its_valid_rows_are_imported(visitor, in_db):
+def test_imports_left_pending_by_an_old_release_can_be_opened_and_confirmed(visitor, in_db):
     with in_db:
         batches = db.session.scalars(select(Batch).order_by(Batch.id)).all()
         kinds = {batch.id: batch.kind for batch in batches}

@@ -61,7 +61,7 @@ def registered(name):
 
 
 @each_release
-def test_import_awaiting_confirmation_is_applied_and_rolled_back(lin, in_db):
+def test_pending_import_from_an_old_release_can_be_confirmed_and_rolled_back(lin, in_db):
     former_count = in_db(lambda: count_of(Member))
     for page in ("", "/columns"):
         assert "陆阿金" in lin.open(f"/imports/batches/1{page}"), page
@@ -74,7 +74,7 @@ def test_import_awaiting_confirmation_is_applied_and_rolled_back(lin, in_db):
 
 
 @each_release
-def test_import_awaiting_an_answer_is_read_again_from_its_stored_sheets(app, lin, in_db):
+def test_import_with_an_open_question_can_be_finished_after_the_upgrade(app, lin, in_db):
     """The branch of 卢阿银 was not understood."""
     path = "/imports/batches/2"
     assert "樵西村东一" in lin.open(path)
@@ -87,21 +87,21 @@ def test_import_awaiting_an_answer_is_read_again_from_its_stored_sheets(app, lin
 
 
 @each_release
-def test_queued_import_is_read_from_its_upload(app, lin, in_db):
+def test_import_queued_by_an_old_release_can_be_finished_after_the_upgrade(app, lin, in_db):
     read(app, "/imports/batches/3")
     confirm_list(lin, in_db, 3)
     with in_db:
         assert registered("麦阿铜") == (unit("东二").id, "男", "1975年8月", "2000年7月1日", "13900000004")
 
 
-def test_answers_to_minutes_proposals_survive_the_upgrade(context):
+def test_answers_to_proposals_from_the_minutes_survive_the_upgrade(context):
     """Facts, attendance and the vote were taken, one task was refused, and the other had no answer yet."""
     proposals = Proposals(load_meeting(1))
     assert [proposal.passage for proposal in proposals.refused] == [REFUSED_TASK]
     assert [proposal.passage for proposal in proposals.open] == [OPEN_TASK]
 
 
-def test_draft_becomes_final_with_only_the_accepted_proposals(visitor, in_db):
+def test_old_draft_record_is_finalised_with_only_the_accepted_proposals(visitor, in_db):
     recorder = visitor("feng")
     assert REFUSED_TASK in recorder.open("/meetings/1/minutes")
     recorder.post(TAKEN_VOTE_ADDRESS, act="take", status=303)  # a second press enters no second vote

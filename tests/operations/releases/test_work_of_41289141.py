@@ -63,7 +63,7 @@ def recount_difference(office, round_id, number):
     return recount.first_difference(recount.Ledger(map(json.loads, ledger.splitlines())))
 
 
-def test_a_scaled_round_with_results_keeps_its_scores_when_computed_again(lin, in_db):
+def test_old_round_scaled_to_100_points_keeps_its_scores_when_recomputed(lin, in_db):
     """The table has 120 points, scaled to 100. The stations got 108, 108 and 96 points from all three judges."""
     released_scores = [("89.99", 4), ("90.02", 5), ("80.00", 4)]
     assert in_db(lambda: scores(1)) == released_scores
@@ -73,7 +73,7 @@ def test_a_scaled_round_with_results_keeps_its_scores_when_computed_again(lin, i
     assert "89.99" in lin.open("/rounds/1/results")
 
 
-def test_a_scaled_round_without_results_gets_exact_scores(lin, visitor, in_db):
+def test_unfinished_old_round_scaled_to_100_points_gets_exact_scores(lin, visitor, in_db):
     """It shares the first round's table and gets the same marks. One judge had filled four lines of the last sheet."""
     judge = visitor("judge-c")
     judge.fill_in("/sheets/5", **{f"m{line}-entry": "5" for line in range(5, 21)})
@@ -103,7 +103,7 @@ def is_asked(guest, in_db, month):
     return bool(page.tree.xpath("//button[normalize-space()='一起办'][not(ancestor::details)]"))
 
 
-def test_answers_to_joint_party_days_keep_their_meaning(visitor, in_db):
+def test_answers_to_joint_party_days_keep_their_meaning_after_the_upgrade(visitor, in_db):
     with in_db:
         assert {month: called_to(month) for month in CALLED_TO} == CALLED_TO
         assert replies(joint_day(1)) == {member("何炳坤").id: (Answer.EXCUSED, "住院")}
@@ -130,7 +130,7 @@ def test_undoing_an_old_joint_day_answer_reopens_the_invitation(visitor, in_db):
     assert in_db(lambda: called_to(2)) == ["joint"]
 
 
-def test_transfer_and_leave_from_the_old_release_can_be_undone(lin, visitor, in_db):
+def test_member_transfer_and_leave_of_absence_from_the_old_release_can_be_undone(lin, visitor, in_db):
     """The office had moved 苏雪梅 from 东二 to 西一, and the recorder had entered a leave for 李丽华."""
 
     def branch_and_reply():
@@ -162,7 +162,7 @@ def test_undo_link_from_the_old_release_still_moves_an_event_back(visitor, in_db
         assert (f"{local(event.starts_at):%F %R}", came(event)) == ("2026-12-25 14:30", {"谭永福"})
 
 
-def test_a_draft_keeps_its_answers_and_becomes_final(visitor, in_db):
+def test_draft_record_from_the_old_release_keeps_its_answers_and_can_be_finalised(visitor, in_db):
     """Place, chair, recorder, attendance and the vote were entered. A task waited for its answer."""
     recorder = visitor("feng")
     recorder.post(OPEN_TASK_ADDRESS, act="take", form_edition="2", status=303)

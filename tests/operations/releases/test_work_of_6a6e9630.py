@@ -60,7 +60,7 @@ def test_running_round_gets_the_same_results_as_in_the_old_release(lin, visitor,
     assert stars == {1: (Decimal("94.33"), 5), 2: (95, 5), 3: (95, 5)}
 
 
-def test_old_draft_keeps_its_number_and_accepts_a_vote_from_the_old_form(visitor, in_db):
+def test_old_draft_record_accepts_a_vote_from_a_form_opened_before_the_upgrade(visitor, in_db):
     """The branch had one final record. In the draft of the next meeting, a vote waited to be entered."""
     recorder = visitor("feng")
     recorder.post(OPEN_VOTE_ADDRESS, act="take", form_edition="2", subject="修缮党群服务站", status=303)

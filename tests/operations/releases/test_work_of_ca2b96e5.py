@@ -57,7 +57,7 @@ def scores(round_id):
     return {result.station_id: result.published for result in results_of(valid_set(loaded(round_id)).id)}
 
 
-def test_a_plan_that_waited_for_confirmation_is_imported(lin, in_db):
+def test_pending_import_of_events_can_be_confirmed_after_the_upgrade(lin, in_db):
     former_ids = in_db(lambda: db.session.scalars(select(Event.id)).all())
     confirm_list(lin, in_db, 4)
     with in_db:
@@ -68,7 +68,7 @@ def test_a_plan_that_waited_for_confirmation_is_imported(lin, in_db):
         ]
 
 
-def test_a_half_answered_draft_keeps_its_answers_and_becomes_final(visitor, in_db):
+def test_half_answered_draft_record_can_be_finalised_after_the_upgrade(visitor, in_db):
     """Chair, attendance and the vote were entered, and one task was refused. The place and the other task were open."""
     feng = Clerk(visitor("feng"), "/meetings/1/minutes")
     assert [offer for offer in feng.offers() if offer.startswith("不记入")] == ["不记入：李丽华"]
@@ -90,7 +90,7 @@ def test_village_record_with_criticism_is_hidden_from_inspectors_and_can_be_fina
     assert "才入账" not in inspector.open("/meetings/2")
 
 
-def test_village_photograph_is_hidden_from_inspectors_until_criticism_is_ruled_out(visitor, in_db):
+def test_inspectors_cannot_see_a_photo_until_its_record_is_known_to_hold_no_criticism(visitor, in_db):
     """No question was answered, and the release showed the photograph to the inspector."""
     inspector, writer = visitor("ji"), visitor("liang")
     inspector.open(PHOTOGRAPH, 403)
@@ -100,12 +100,12 @@ def test_village_photograph_is_hidden_from_inspectors_until_criticism_is_ruled_o
     inspector.open(PHOTOGRAPH)
 
 
-def test_a_submitted_lecture_keeps_its_chair_as_the_lecturer(visitor, in_db):
+def test_old_lecture_record_without_a_lecturer_names_its_chair_as_the_lecturer(visitor, in_db):
     """The record named no lecturer, and waited for the chair."""
     assert signed_content(Clerk(visitor("feng"), "/meetings/4"), in_db)["default_lecturer"] == "温家兴"
 
 
-def test_round_with_a_bonus_is_signed_and_the_feedback_omits_the_bonus_reason(lin, visitor, in_db):
+def test_station_feedback_in_an_old_round_includes_the_bonus_but_not_its_reason(lin, visitor, in_db):
     """Scoring had closed, and the first station had 2 points of 加分."""
     assert "两次获区级表彰" in lin.open("/rounds/1")
     lin.fill_in("/rounds/1", "/rounds/1/signing")
@@ -115,7 +115,7 @@ def test_round_with_a_bonus_is_signed_and_the_feedback_omits_the_bonus_reason(li
     assert ("97.00" in feedback, "两次获区级表彰" in feedback) == (True, False)
 
 
-def test_bonus_from_the_old_release_can_be_corrected_in_the_grid(lin, in_db):
+def test_bonus_points_from_the_old_release_can_be_corrected_by_the_office(lin, in_db):
     grid = "/rounds/1/figures"
     assert lin.open(grid).form(grid)["fields"]["f1-4"] == "2"
     lin.fill_in(grid, reason="区里补发了名单", **{"f1-4": "3"})
