@@ -11,7 +11,7 @@ from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.search.repair import meeting_differences
 
 
-def test_kept_benchmark_installation_can_be_opened_again(monkeypatch, tmp_path):
+def test_installation_left_by_a_benchmark_can_be_opened_again(monkeypatch, tmp_path):
     monkeypatch.setattr(data, "migrate", lambda: None)
     monkeypatch.setattr(data, "install", lambda *_, **__: None)
     monkeypatch.setattr(data.tempfile, "mkdtemp", lambda prefix: str(tmp_path / prefix))
@@ -20,7 +20,7 @@ def test_kept_benchmark_installation_can_be_opened_again(monkeypatch, tmp_path):
     assert load_settings({"XIQIAO_INSTANCE": str(made.instance)}) == made
 
 
-def test_a_mistyped_engine_is_refused(monkeypatch):
+def test_mistyped_database_engine_name_is_refused(monkeypatch):
     monkeypatch.setenv("ENGINE", "postgres")
     with pytest.raises(SystemExit, match="sqlite, postgresql"):
         engines.chosen_engine()
@@ -32,7 +32,7 @@ def test_benchmark_fails_if_a_page_returns_an_error(app, settings):
         morning.page_milliseconds(settings, [("/sign-in", {}), ("/c/unknown", {})])
 
 
-def test_bulk_created_records_have_attendance_and_are_indexed(context, monkeypatch):
+def test_meeting_records_generated_for_benchmarks_have_attendance_and_are_indexed(context, monkeypatch):
     monkeypatch.setattr(records, "EACH", 3)
     monkeypatch.setattr(records, "READY", 1)
     records.fill_records()

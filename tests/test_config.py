@@ -59,7 +59,7 @@ def test_invalid_setting_stops_the_start_with_a_message(instance, file, environm
     assert refusal.value.message.splitlines()[1].isascii(), "it is said in English too"
 
 
-def test_windows_public_environment_variable_is_ignored(instance):
+def test_public_folder_variable_of_windows_does_not_enable_public_mode(instance):
     assert not load(instance, PUBLIC=r"C:\Users\Public").public
     assert load(instance, PUBLIC=r"C:\Users\Public", XIQIAO_PUBLIC="1").public
 

@@ -52,7 +52,7 @@ class Fixed(random.Random):
 
 @pytest.mark.parametrize("days", [1, 100, 101, 300])
 @pytest.mark.parametrize("fate", [0.01, 0.025, 0.035], ids=["away", "died", "moved"])
-def test_demo_life_events_do_not_contradict_a_recent_confirmation(context, fate, days):
+def test_generated_facts_of_a_recently_confirmed_demo_member_are_consistent(context, fate, days):
     def before(count):
         return PartialDate.of(ago(count))
 
@@ -72,7 +72,7 @@ def test_demo_life_events_do_not_contradict_a_recent_confirmation(context, fate,
     assert next(contradictions(facts_of(member.id), member.birth), None) is None
 
 
-def test_cast_roles_start_in_the_year_of_the_demo_data(context):
+def test_roles_of_demo_accounts_start_in_the_year_of_the_demo_data(context):
     character = replace(CAST[-1], login="another", phone=None)
     new_year = date(today().year + 1, 1, 1)
     units = {name: unit(name) for name in (character.unit, character.role_at)}

@@ -28,7 +28,7 @@ def test_value_that_postgresql_cannot_hold_is_refused_on_each_engine(context, va
 
 
 @pytest.mark.parametrize("change", ["UPDATE unit SET name = 'x'", "DELETE FROM unit_state", "DROP TABLE suggestion"])
-def test_renewed_test_database_contains_only_the_cast(app, settings, change):
+def test_resetting_the_test_database_restores_its_initial_data(app, settings, change):
     """Also those that stay from one test to the next."""
 
     def found():

@@ -33,7 +33,7 @@ def test_real_installation_shows_no_demo_buttons_banner_or_password(visitor):
         assert not [text for text in (PASSWORD, "entrance.css", "演示") if text in page]
 
 
-def test_demo_sign_in_page_offers_the_cast_and_the_banner_switches_users(demonstration, visitor):
+def test_demo_users_can_be_chosen_on_the_sign_in_page_and_switched_in_the_banner(demonstration, visitor):
     guest = visitor()
     entrance = guest.open("/sign-in")
     assert logins_on(entrance)[:4] == ["gu", "feng", "hebo", "zhou"]

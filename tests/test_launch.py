@@ -193,7 +193,7 @@ def ended(started):
     return started.communicate(timeout=30)[0].decode()
 
 
-def test_one_command_starts_server_and_worker_and_signals_stop_both(tmp_path):
+def test_server_and_worker_start_with_one_command_and_stop_on_a_signal(tmp_path):
     port = free_port()
     started = launched(tmp_path, port, DEMO="0")
     try:
@@ -252,7 +252,7 @@ def launched_here(new_instance, monkeypatch, tmp_path):
         os.killpg(started[0].pid, signal.SIGKILL)
 
 
-def test_launcher_restarts_a_killed_server_and_killing_the_launcher_stops_all_children(new_instance, launched_here):
+def test_launcher_restarts_a_killed_server_and_leaves_no_children_when_killed_itself(new_instance, launched_here):
     started, port, _ = launched_here(DEMO="0")
     launcher = psutil.Process(started.pid)
     until(lambda: is_listening(port) and worker_of(new_instance) and len(launcher.children()) == 3)
@@ -265,9 +265,7 @@ def test_launcher_restarts_a_killed_server_and_killing_the_launcher_stops_all_ch
     until(lambda: not any(child.is_running() for child in family), 30)
 
 
-def test_without_fork_one_process_runs_server_and_worker_and_shuts_down_cleanly(
-    new_instance, launched_here, monkeypatch
-):
+def test_server_and_worker_run_in_one_process_if_fork_is_unavailable(new_instance, launched_here, monkeypatch):
     monkeypatch.setattr(launcher, "serve_forked", processes.serve_in_threads)
     started, port, said = launched_here(DEMO="0")
     until(lambda: is_listening(port) and worker_of(new_instance))
@@ -393,7 +391,7 @@ def test_public_server_refuses_to_start_without_an_installation(new_instance, la
     assert before <= after <= before | {"xiqiao.sqlite3-wal", "xiqiao.sqlite3-shm"}
 
 
-def test_public_variable_must_be_1_or_0_and_selects_the_default_port(new_instance, monkeypatch):
+def test_environment_variable_for_public_mode_selects_the_default_port(new_instance, monkeypatch):
     monkeypatch.delenv("PORT", raising=False)
     for name in ("XIQIAO_PUBLIC", "PUBLIC"):
         for public, port in (("1", "5001"), ("0", "5000"), ("", "5000")):

@@ -53,7 +53,7 @@ def test_worker_count_follows_the_processor_affinity_without_cgroups(host, monke
     assert machine.worker_count() == 2
 
 
-def test_workers_variable_overrides_the_limits(host, monkeypatch):
+def test_worker_count_from_the_environment_overrides_the_cgroup_limits(host, monkeypatch):
     host("0::/", {"memory.max": GB})
     monkeypatch.setenv("WORKERS", "12")
     assert machine.worker_count() == 12
@@ -76,7 +76,7 @@ def refuse(*_, **__):
     raise PermissionError
 
 
-def test_may_give_files_away_is_false_if_root_cannot_write_after_chown(monkeypatch):
+def test_chown_counts_as_unavailable_if_root_cannot_write_to_the_file_afterwards(monkeypatch):
     monkeypatch.setattr(machine.os, "geteuid", lambda: 0)
     monkeypatch.setattr(machine.os, "chown", lambda *_: None)
     assert machine.may_give_files_away.__wrapped__()
@@ -84,7 +84,7 @@ def test_may_give_files_away_is_false_if_root_cannot_write_after_chown(monkeypat
     assert not machine.may_give_files_away.__wrapped__()
 
 
-def test_may_change_user_is_false_if_the_system_refuses_the_switch(monkeypatch):
+def test_switching_users_counts_as_unavailable_if_the_system_refuses_it(monkeypatch):
     monkeypatch.setattr(machine.subprocess, "run", refuse)
     assert not machine.may_change_user.__wrapped__()
 

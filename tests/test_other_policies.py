@@ -45,7 +45,7 @@ withdraw_handover@to-mai     .    o   o    .  .   o   .     .  o     o   .   o  
 """
 
 
-def test_remaining_permissions_match_the_expected_table(person):
+def test_permissions_without_their_own_policy_test_match_the_expected_table(person):
     def suggestion_by(login):
         return (Suggestion(author_id=person(login).id),)
 

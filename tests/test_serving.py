@@ -100,7 +100,7 @@ def test_connection_limit_closes_idle_connections_but_not_active_uploads(tmp_pat
         assert answer.read() == b"2 None"
 
 
-def test_connection_limit_fits_the_file_descriptor_and_select_limits():
+def test_connection_limit_stays_within_the_limits_on_file_descriptors():
     limit = serving.OPTIONS["connection_limit"]
     assert connections.MOST_IDLE < limit < 512
     assert 3 * limit + 100 <= 1024  # a socket and two buffers each; the rest is for the database

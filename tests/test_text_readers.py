@@ -169,7 +169,7 @@ def repetitions_of(text: str) -> Iterator[str]:
 
 
 @pytest.mark.parametrize("name", READERS)
-def test_readers_do_not_crash_on_known_texts_with_a_repeated_part(name):
+def test_text_parsers_do_not_crash_on_input_with_a_repeated_part(name):
     for known_text in READERS[name].known_texts:
         for text in repetitions_of(known_text):
             read(READERS[name], text)
@@ -177,7 +177,7 @@ def test_readers_do_not_crash_on_known_texts_with_a_repeated_part(name):
 
 @pytest.mark.parametrize("name", READERS)
 @given(data=st.data())
-def test_text_readers_do_not_crash_on_randomly_mutated_input(name, data):
+def test_text_parsers_do_not_crash_on_randomly_mutated_input(name, data):
     text = data.draw(st.sampled_from(READERS[name].known_texts))
     for piece in data.draw(st.lists(st.sampled_from(ODD_PIECES) | st.text(max_size=8), max_size=4)):
         start = data.draw(st.integers(0, len(text)))

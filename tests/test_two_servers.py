@@ -33,7 +33,7 @@ def second(settings, tmp_path):
 
 
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
-def test_two_servers_share_sessions_files_cache_and_the_worker_lock(app, visitor, second):
+def test_two_servers_use_the_same_sessions_files_and_cache_and_only_one_worker(app, visitor, second):
     lin, there = visitor("lin"), Visitor(second)
     cookie = lin.client.get_cookie(app.config["SESSION_COOKIE_NAME"])
     there.client.set_cookie(cookie.key, cookie.value)

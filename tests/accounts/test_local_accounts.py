@@ -90,7 +90,7 @@ def check(actor, subject, expected, case):
 
 
 @pytest.mark.parametrize(("rule", "dengbao"), [(True, False), (False, False), (True, True)])
-def test_permission_of_the_office_to_manage_an_account_depends_on_its_roles_and_seats(person, rule, dengbao):
+def test_office_may_manage_only_local_accounts_that_are_not_on_an_active_panel(person, rule, dengbao):
     set_rule(OFFICE_KEEPS_ACCOUNTS, rule)
     set_rule(DENGBAO_MODE, dengbao)
     is_on = rule and not dengbao
@@ -139,7 +139,7 @@ def test_permission_of_the_office_to_manage_an_account_depends_on_its_roles_and_
     check(manager, subject, is_on, "a signed list")
 
 
-def test_judge_keeps_a_seat_after_signing_only_if_their_sheet_is_reopened(context):
+def test_only_judges_with_a_reopened_sheet_keep_their_seat_after_signing(context):
     round_, (station, *_) = closed()
     round_.signed_on, round_.signed_by_name = today(), "陈立民"
     reopen_sheet(sheet_of(station, "judge-b"), "异议成立", **office())
@@ -147,7 +147,7 @@ def test_judge_keeps_a_seat_after_signing_only_if_their_sheet_is_reopened(contex
 
 
 @pytest.mark.both_engines
-def test_manager_creates_an_account_with_role_and_slip_by_entering_a_member_name(manager, visitor, in_db):
+def test_manager_can_create_an_account_by_entering_only_the_name_of_a_member(manager, visitor, in_db):
     with in_db:
         without_account("麦小苗").phone = "13800001015"
     assert "名册里没有找到麦小描" in manager.fill_in("/accounts/new", status=422, name="麦小描")
@@ -172,7 +172,7 @@ def test_person_outside_the_roster_gets_no_duplicate_account(manager, in_db):
         manager.fill_in("/accounts/new", status=status, name="钟新", unit_id=first, birth_month="1990-07")
 
 
-def test_clerk_from_another_branch_is_linked_after_confirmation_and_locked_out_on_transfer(manager, visitor, in_db):
+def test_clerk_from_another_branch_is_locked_out_after_transferring_out_of_town(manager, visitor, in_db):
     member_id, unit_id = in_db(lambda: (member("郭美玲").id, unit("东二").id))
     question = manager.fill_in("/accounts/new", status=422, name="郭美玲", unit_id=unit_id)
     assert re.search("郭美玲（.*生），东一", question.words)
@@ -229,7 +229,7 @@ def test_clerk_may_not_issue_a_slip_for_a_member_of_another_branch(person):
     assert not verdict("issue_slip", person("feng"), subject)
 
 
-def test_account_list_shows_a_clerk_who_became_a_judge_as_read_only(manager, impostor, in_db):
+def test_account_becomes_read_only_for_the_manager_once_it_has_the_judge_role(manager, impostor, in_db):
     account_id = in_db(lambda: give("feng", Role.JUDGE, "西樵镇").account.id)
     page = manager.open("/accounts")
     reserved = page.words.partition("由管理员办理的账号")[2]
@@ -307,7 +307,7 @@ def test_403_page_does_not_tell_the_office_to_ask_the_office(lin, visitor):
 
 
 @pytest.mark.parametrize("role", ["delegated", "judge", "verifier"])
-def test_granting_a_non_local_role_voids_a_password_set_with_a_manager_issued_slip(
+def test_granting_a_non_local_role_clears_a_password_set_with_a_slip_from_the_manager(
     manager, impostor, visitor, in_db, slip, role
 ):
     changed = "a lantern by the old bridge"
@@ -335,9 +335,7 @@ def test_granting_a_non_local_role_voids_a_password_set_with_a_manager_issued_sl
     assert "由何系明制发" in holder.open("/me")
 
 
-def test_password_set_with_a_manager_issued_slip_survives_a_local_role_but_not_the_judge_role(
-    impostor, visitor, in_db, slip
-):
+def test_granting_the_judge_role_deactivates_an_account_activated_through_the_manager(impostor, visitor, in_db, slip):
     in_db(lambda: lend(to="feng"))
     impostor.open("/me")
     code = slip(visitor("axi"), "feng")
@@ -346,7 +344,7 @@ def test_password_set_with_a_manager_issued_slip_survives_a_local_role_but_not_t
     assert activate(visitor(), code).status == 303
 
 
-def test_slip_counts_as_manager_issued_if_its_issuer_used_a_manager_issued_slip(impostor, visitor, in_db, slip):
+def test_slip_counts_as_the_managers_if_its_issuer_was_activated_with_her_slip(impostor, visitor, in_db, slip):
     activate(visitor(), slip(impostor, "hebo"))
     with in_db:
         set_rule(OFFICE_KEEPS_ACCOUNTS, False)

@@ -99,7 +99,7 @@ def test_audit_triggers_also_stop_a_plain_sqlite_connection(settings):
             assert raw.execute("SELECT * FROM audit_entry").fetchall() == entries, name
 
 
-def test_insert_at_the_end_of_the_chain_is_accepted(context):
+def test_database_allows_appending_an_entry_to_the_audit_log(context):
     """The control: it is the place that is refused above, not the statement."""
     last_number = head().seq
     db.session.execute(text(RIGHT))
@@ -131,7 +131,7 @@ SQLITE_TAMPERED = {
 }
 
 
-def test_first_fault_names_the_first_tampered_entry(context, engine):
+def test_audit_log_verification_names_the_first_tampered_entry(context, engine):
     for name, (statement, words) in (TAMPERED | (SQLITE_TAMPERED if engine == "sqlite" else {})).items():
         drop_guards(engine)
         db.session.execute(text(statement))

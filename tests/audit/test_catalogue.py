@@ -30,11 +30,11 @@ from xiqiao.audit.record import audit_log
         ("act.of.a.later.version", "何某", {"x": 1}, "act.of.a.later.version"),
     ],
 )
-def test_an_entry_reads_as_a_sentence(act, title, facts, printed):
+def test_audit_entry_is_rendered_as_a_sentence(act, title, facts, printed):
     assert describe(act, title, facts) == printed
 
 
-def test_changed_phones_are_masked_whatever_their_label(context):
+def test_phone_numbers_in_logged_changes_are_masked_whatever_the_field_label(context):
     audit_log("lecturer.edited", by=None, changes={"电话": ("86881234", "打 13800138000"), "人数": ("无", "1200")})
     assert one(Entry, act="lecturer.edited").facts["changes"] == {
         "电话": ["****", "打 138****8000"],

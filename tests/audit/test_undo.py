@@ -115,7 +115,7 @@ def test_action_cannot_be_undone_after_losing_the_permission(visitor, in_db, los
     assert in_db(lambda: member("潘秀珍").branch.short_name) == "西一"
 
 
-def test_has_lost_rights_counts_a_role_that_expired_at_midnight(person):
+def test_role_that_expired_at_midnight_counts_as_a_loss_of_rights(person):
     grant = grant_of("feng")
     grant.since, grant.until, grant.given_at = ago(9), ago(1), now() - timedelta(days=9)
     assert has_lost_rights(person("feng"), now() - timedelta(days=1))

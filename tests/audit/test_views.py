@@ -32,7 +32,7 @@ def test_log_page_applies_each_filter(visitor, in_db):
         assert ("<strong>冯月好</strong>　提了意见建议" in auditor.open(f"/log?{query}").html) is is_found, query
 
 
-def test_log_is_filtered_by_record_reference_and_reading_it_is_logged(visitor, in_db):
+def test_audit_log_can_be_filtered_by_record_and_the_search_is_logged(visitor, in_db):
     in_db(lambda: audit_log("suggestion.made", by=None, about=Reference("score_sheet", 7, "评分表")))
     auditor = visitor("ashen")
     assert "（score_sheet 7）" in auditor.open("/log?thing=score_sheet+7&before=999999")

@@ -169,7 +169,7 @@ def test_only_entry_points_tune_the_garbage_collector(start, is_tuned, tmp_path)
     assert output.strip() == f"True {is_tuned} {is_tuned}"
 
 
-def test_an_unknown_module_or_name_fails_as_usual():
+def test_importing_an_unknown_module_or_name_still_raises_an_import_error():
     with pytest.raises(ModuleNotFoundError):
         import_module("xiqiao.calendar.nothing")
     with pytest.raises(ImportError, match="cannot import name 'nothing'"):
@@ -201,7 +201,7 @@ def test_own_code_imports_no_former_names():
     assert not [(path.name, used) for path in files if (used := sources.imports(path) & former)]
 
 
-def test_restored_former_names_accept_the_arguments_of_their_release(context):
+def test_functions_kept_for_compatibility_accept_their_original_arguments(context):
     from xiqiao.calendar.working_days import Days, ways_to_write
     from xiqiao.meetings.votes.decisions import Body, decisions_for, early_words, excellent_share, standing_rule
 

@@ -68,7 +68,7 @@ def card(outside):
     return f"/c/{code}", key
 
 
-def test_only_the_listed_endpoints_are_outward(app):
+def test_only_allowlisted_endpoints_are_exposed_on_the_public_server(app):
     assert {endpoint for endpoint in app.view_functions if is_outward_endpoint(app, endpoint)} == set(OUTWARD)
 
 

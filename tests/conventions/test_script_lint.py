@@ -11,7 +11,7 @@ from xiqiao.config import ROOT
 
 @pytest.mark.slow
 @pytest.mark.skipif(not check.ESLINT.exists() and not os.environ.get("CI"), reason="apt-get install eslint")
-def test_eslint_rejects_var_only_in_new_scripts(tmp_path, monkeypatch, capfd):
+def test_eslint_rejects_the_var_keyword_only_in_new_scripts(tmp_path, monkeypatch, capfd):
     monkeypatch.chdir(tmp_path)
     for name in (".eslintrc.json", ".eslintignore"):
         shutil.copy(ROOT / name, tmp_path)

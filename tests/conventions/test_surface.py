@@ -31,7 +31,7 @@ def released_lines(name):
 
 
 @pytest.mark.usefixtures("programs_started")  # other tests run with two functions replaced
-def test_every_released_name_resolves_and_accepts_its_arguments():
+def test_every_released_api_name_still_exists_with_a_compatible_signature():
     """A name that moves needs a line in xiqiao/former/names.txt. A new argument comes last, with a default."""
     broken = []
     for module, *entries in map(str.split, released_lines("names.txt")):
@@ -62,7 +62,7 @@ def test_every_released_name_resolves_and_accepts_its_arguments():
         ("a,**", "a", False),
     ],
 )
-def test_accepts_calls_detects_incompatible_signature_changes(released, present, is_accepted):
+def test_signature_comparison_detects_incompatible_changes(released, present, is_accepted):
     assert accepts_calls(released, present) is is_accepted
 
 
@@ -98,7 +98,7 @@ def test_former_backup_helpers_still_compute_the_size_of_a_folder(tmp_path):
     assert octets_of(files_below(tmp_path)) == 5
 
 
-def test_meeting_start_form_appends_the_text_of_an_uploaded_word_file(app):
+def test_form_for_a_new_meeting_appends_the_text_of_an_uploaded_word_file(app):
     from xiqiao.meetings.editor.creation_views import StartForm
 
     document, file = Document(), io.BytesIO()

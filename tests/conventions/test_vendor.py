@@ -21,7 +21,7 @@ def test_pages_load_exactly_the_vendored_files_of_the_lock_file(app):
     assert {f"static/vendor/{path}" for path in used} == {entry["target"] for entry in LOCK}
 
 
-def test_vendor_folder_contains_only_locked_files():
+def test_vendor_folder_contains_only_files_listed_in_the_lock_file():
     present = {str(path.relative_to(ROOT)) for path in (ROOT / "static/vendor").rglob("*") if path.is_file()}
     assert present == {entry["target"] for entry in LOCK}
 
@@ -35,7 +35,7 @@ def test_every_dependency_is_pinned_with_a_hash():
         assert not re.search(r"https?://|index-url|find-links", text)
 
 
-def test_every_direct_dependency_is_explained():
+def test_every_direct_dependency_is_listed_in_the_documentation():
     explained = (ROOT / "docs/dependencies.md").read_text("utf-8").lower()
     for name in ("requirements.in", "requirements-dev.in"):
         for line in (ROOT / name).read_text("utf-8").splitlines():

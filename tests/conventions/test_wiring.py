@@ -13,7 +13,7 @@ from xiqiao.core.storage import undo
 from xiqiao.meetings.attendance.arrivals import closed_head_counts, marks_without_arrival
 
 
-def test_views_modules_use_only_their_own_blueprints_and_name_a_single_one_bp(app):
+def test_each_views_module_uses_only_its_own_blueprints_and_a_sole_one_is_named_bp(app):
     for path in (path for path in MODULES if path.stem.endswith("views")):
         source = path.read_text("utf-8")
         own = set(re.findall(r"^(\w+) = Blueprint\(", source, re.M))
@@ -33,7 +33,7 @@ def test_no_module_registers_anything_at_import_time():
     ]
 
 
-def test_second_app_registers_no_desk_source_or_undo_guard_twice(app):
+def test_creating_a_second_app_does_not_duplicate_todo_sources_or_undo_guards(app):
     create_app(app.config["SETTINGS"])
     modules = [vars(module) for name, module in sys.modules.items() if name.startswith("xiqiao.")]
     for name, registered in (("TODO_SOURCES", desk._sources), ("UNDO_GUARDS", [query for _, query in undo._guards])):

@@ -168,7 +168,7 @@ def test_damaged_upload_is_accepted_or_refused_without_crashing(content, at, noi
         inspect(content[:at] + noise + content[at + len(noise) :], "x")
 
 
-def test_clean_file_name_strips_folders_and_control_characters_and_truncates():
+def test_name_of_an_uploaded_file_is_sanitised_and_truncated():
     for sent_name, expected in {
         "../../etc/passwd": "passwd",
         "C:\\桌面\\名册.xlsx": "名册.xlsx",
@@ -194,7 +194,7 @@ def test_identical_uploads_share_one_stored_file_but_get_separate_rows(context):
     assert (entry.act, entry.ref_title) == ("file.stored", "二.pdf")
 
 
-def test_store_syncs_the_file_before_renaming_and_the_folder_afterwards(context, monkeypatch):
+def test_stored_file_is_fsynced_before_its_rename_and_its_folder_afterwards(context, monkeypatch):
     """The file is flushed before it is renamed, and its folder afterwards."""
     path, had_its_name = path_of(hashlib.sha256(b"some bytes").hexdigest()), []
     monkeypatch.setattr(os, "fsync", lambda _: had_its_name.append(path.exists()))
@@ -217,13 +217,13 @@ def test_download_is_sandboxed_and_has_an_ascii_and_a_utf8_file_name(context):
         assert headers["Content-Disposition"].endswith(f"filename*=UTF-8''{quote(name)}{added}")
 
 
-def test_every_file_url_also_names_the_owning_record(app):
+def test_every_file_url_also_contains_the_id_of_the_owning_record(app):
     to_files = [rule for rule in app.url_map.iter_rules() if {"file_id", "file_code"} & rule.arguments]
     assert to_files
     assert not [rule.rule for rule in to_files if len(rule.arguments) < 2]
 
 
-def test_sweep_of_waiting_photographs_ignores_an_already_deleted_file(context, monkeypatch):
+def test_cleanup_of_pending_photographs_ignores_an_already_deleted_file(context, monkeypatch):
     gone = chosen.waiting_folder() / "gone"
     with monkeypatch.context() as patch:
         patch.setattr(Path, "iterdir", lambda _: [gone])

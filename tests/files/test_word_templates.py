@@ -27,7 +27,7 @@ def filled(template: bytes, mark: str = "", **values) -> list[str]:
     return [paragraph.text for holder in (document, *cells) for paragraph in holder.paragraphs]
 
 
-def test_unsafe_template_is_refused_with_advice():
+def test_unsafe_word_template_is_refused_with_advice():
     for fault, (content, sentence) in hostile().items():
         with pytest.raises(RuleBroken, match=sentence) as refused:
             refuse_unsafe_template(content)
@@ -35,13 +35,13 @@ def test_unsafe_template_is_refused_with_advice():
         assert refused.value.field == "file", fault
 
 
-def test_template_with_a_hyperlink_or_page_number_is_accepted():
+def test_word_template_with_a_hyperlink_or_page_number_is_accepted():
     refuse_unsafe_template(related("hyperlink", "https://www.12371.cn/"))
     refuse_unsafe_template(with_fields(SIMPLE_FIELD, " PAGE \\* MERGEFORMAT "))
 
 
 @pytest.mark.usefixtures("programs_started")
-def test_fields_loops_and_conditions_are_filled_in_text_tables_and_headers():
+def test_word_template_is_rendered_in_paragraphs_and_tables_and_headers():
     template = word(
         "{{ 会议名称 }}",
         "{%p for 项 in 议程 %}",
@@ -56,7 +56,7 @@ def test_fields_loops_and_conditions_are_filled_in_text_tables_and_headers():
     assert header.paragraphs[0].text == '修路 & <桥> "一"'
 
 
-def test_a_field_that_word_split_into_runs_is_found():
+def test_docx_placeholder_is_filled_even_if_split_across_text_runs():
     assert filled(word(["{{ 会", "议名", "称 }", "}"])) == ['修路 & <桥> "一"']
 
 
@@ -78,7 +78,7 @@ def test_table_cell_emptied_by_a_loop_still_gives_a_valid_document():
     assert filled(saved(document), 议程=[]) == ["议题", ""]
 
 
-def test_draft_mark_is_the_first_paragraph_with_any_template():
+def test_draft_mark_is_the_first_paragraph_of_a_filled_word_template():
     assert filled(word("{{ 会议名称 }}"), "草稿，周小敏打印")[0] == "草稿，周小敏打印"
 
 
@@ -116,7 +116,7 @@ def test_draft_mark_is_the_first_paragraph_with_any_template():
         ("{{r 会议名称 }}", "{{r …}}"),
     ],
 )
-def test_unknown_template_field_is_refused_by_name(text, sentence):
+def test_unknown_field_in_a_word_template_is_named_in_the_error(text, sentence):
     with pytest.raises(RuleBroken, match=re.escape(sentence)):
         filled(word(text))
 
@@ -130,13 +130,13 @@ def test_unknown_field_in_a_header_or_document_property_is_refused():
         filled(saved(document))
 
 
-def test_loop_that_crosses_a_table_boundary_is_refused():
+def test_word_template_is_refused_if_a_loop_crosses_a_table_boundary():
     with pytest.raises(RuleBroken, match=r"{%tr"):
         filled(word("{% for 项 in 议程 %}", rows=[["x{% endfor %}"]]))
 
 
 @pytest.mark.usefixtures("programs_started")
-def test_too_expensive_template_is_stopped_with_a_message(monkeypatch):
+def test_rendering_of_an_overly_complex_word_template_is_aborted_with_a_message(monkeypatch):
     monkeypatch.setattr(templates, "FILLER_TIMEOUT_SECONDS", 3)
     loops = "{% for 项 in 议程 %}" + "字" * 1000 + "{% endfor %}"
     started_at = time.monotonic()
@@ -145,6 +145,6 @@ def test_too_expensive_template_is_stopped_with_a_message(monkeypatch):
     assert time.monotonic() - started_at < 60
 
 
-def test_template_without_a_document_body_is_refused_as_damaged():
+def test_word_template_without_a_body_is_refused_as_damaged():
     with pytest.raises(RuleBroken, match="损坏"):
         fill(with_part("word/document.xml", lambda part: re.sub(b"<w:body>.*</w:body>", b"", part)), FIELDS, VALUES)

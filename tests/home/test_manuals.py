@@ -44,7 +44,7 @@ def test_the_search_finds_the_manuals_and_their_headings(visitor):
         assert f'href="{path}"' in unquote(results), words
 
 
-def test_read_manual_rewrites_links_escapes_html_and_joins_lines():
+def test_manual_is_rendered_with_rewritten_links_and_escaped_html():
     text = "# 题目\n\n## 第一步，先看\n\n见[那一页](other@#恢复)和[配置](english$#net)，\n填 <b>地址</b>。"
     manual = read_manual("this", text.replace("@", SUFFIX).replace("$", ".txt"), linked_names=["this", "other"])
     assert (manual.title, manual.sections) == ("题目", [("第一步，先看", "第一步先看")])

@@ -29,7 +29,7 @@ def edit(visitor, in_db):
 
 
 @pytest.mark.both_engines
-def test_editing_a_member_updates_the_lecturer_and_account_except_the_sign_in_phone(edit, in_db):
+def test_member_edits_are_copied_to_lecturer_and_account_except_the_sign_in_phone(edit, in_db):
     with in_db:
         member("麦小苗").phone = "13800001015"
         lecturer = Lecturer(name="麦小苗", unit=unit("东一"), member=member("麦小苗"), phone="13800001015", topics=())

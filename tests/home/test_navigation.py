@@ -50,7 +50,7 @@ def test_navigation_bar_depends_on_the_role_and_shows_four_entries_on_a_phone(vi
         assert [label for label, (is_on_phone, _) in found.items() if is_on_phone] == [*labels[:4], last], login
 
 
-def test_clerk_who_is_also_a_judge_finds_the_rounds_in_the_more_menu(visitor, in_db):
+def test_more_menu_links_to_appraisal_rounds_for_a_clerk_who_is_also_a_judge(visitor, in_db):
     in_db(lambda: give("feng", Role.JUDGE, "西樵镇"))
     page = visitor("feng").open("/more")
     assert " ".join(entries(page)) == "工作台 日程 会议 评分 办事 组织 更多"
@@ -98,7 +98,7 @@ def test_exactly_one_navigation_entry_is_current_on_every_page(visitor):
     assert 'class="here"' in entries(person.open("/members"))["更多"][1], "a phone has no room for 组织"
 
 
-def test_more_menu_has_the_pages_of_the_security_and_audit_administrators(visitor):
+def test_more_menu_shows_security_and_audit_administrators_their_own_pages(visitor):
     """The approved pages have it for everybody else."""
     inspector = set(visitor("ji").open("/more").words.split())
     for login, words in (("aan", {"授权复核", "账号管理"}), ("ashen", {"审计日志", "系统状态"})):
@@ -134,14 +134,14 @@ def test_filtered_list_highlights_the_same_tab_as_the_unfiltered_list(visitor):
         assert (tab in tabs_of(page), page.document.text("h1")) == (True, heading), path
 
 
-def test_appraisal_entry_opens_the_stars_page_which_lists_the_current_round(visitor, in_db):
+def test_appraisal_menu_item_opens_the_stars_page_with_the_current_round(visitor, in_db):
     in_db(scoring)
     office = visitor("lin")
     assert re.search(r'<a href="/stars"><svg.*?</svg>评定</a>', office.open("/").html)
     assert re.match("现有星级 发起评定 2026年星级评定 .* 还没有可以查看的星级", office.open("/stars").words)
 
 
-def test_appraisal_entry_opens_rounds_or_stars_depending_on_the_role(visitor):
+def test_target_of_the_appraisal_menu_item_depends_on_the_role(visitor):
     for login, path in (("axi", "/rounds"), ("feng", "/stars"), ("ji", "/stars")):
         page = visitor(login).open(path)
         assert re.search(f'<a href="{path}" aria-current="page"><svg((?!<a ).)*评定</a>', page.html), login

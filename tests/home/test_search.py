@@ -81,7 +81,7 @@ def test_search_splits_words_that_were_typed_without_spaces(found):
         assert "会议" not in found("jie", words), words
 
 
-def test_search_finds_a_person_despite_an_honorific_or_the_word_for_phone(found):
+def test_search_for_a_person_ignores_honorifics_and_the_word_phone(found):
     for words in ("老温", "温家兴电话", "温家兴 电话", "温家兴的联系电话", "温支书", "东一书记的电话"):
         assert found("lin", words)["人"][0] == "温家兴", words
     assert next(iter(found("lin", "东二书记").items())) == ("单位", ["东二"]), "nobody holds the post"
@@ -140,7 +140,7 @@ def test_search_finds_pages_by_everyday_synonyms(found):
     assert "党员名单" not in str(found("hebo", "花名册"))
 
 
-def test_searching_a_date_finds_its_events_records_and_calendar_page(found):
+def test_search_for_a_date_finds_the_events_and_meetings_of_that_day(found):
     event, meeting = loaded_event(1), task_given("东一").meeting
     event.day = event.last_day = day = meeting.day
     word = f"{day.month}月{day.day}日"
@@ -186,7 +186,7 @@ def test_search_for_february_does_not_match_december_titles():
     assert [word_parameters([word])["within0"] for word in ("2月", "3月")] == [None, "%3月%"]
 
 
-def test_hit_distance_ranks_exact_before_prefix_before_substring():
+def test_search_ranks_exact_matches_first_then_prefixes_then_substrings():
     hit = Hit("温家兴", "/", names="wenjiaxing wjx")
     typed = ["温家兴", "wjx", "温家", "wen", "家兴", "jia", "罗"]
     assert [hit.distance([words]) for words in typed] == [0, 0, 1, 1, 2, 2, 3]

@@ -94,7 +94,7 @@ def test_error_response_from_the_robot_counts_as_not_sent(group):
             send(ROBOT, "s", "b")
 
 
-def test_missing_or_unclear_robot_response_makes_the_delivery_unsure(group, monkeypatch):
+def test_delivery_status_is_unknown_if_the_chat_robot_gives_no_clear_response(group, monkeypatch):
     monkeypatch.setattr(robots, "ANSWER_SECONDS", 0.5)
     for answer in (None, b"<html>welcome</html>", b"{}", b"[]"):
         group.answers = [answer]
@@ -163,7 +163,7 @@ def test_sending_a_test_message_shows_the_response_of_each_channel(app, group, v
     assert len(group.received) == 2
 
 
-def test_apprise_timeout_makes_the_delivery_unsure(group, monkeypatch):
+def test_delivery_status_is_unknown_after_an_apprise_timeout(group, monkeypatch):
     monkeypatch.setattr(sending, "ANSWER_SECONDS", 0.5)
     group.answers = [None]
     address = f"json://127.0.0.1:{group.server_port}/group"

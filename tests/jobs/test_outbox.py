@@ -121,7 +121,7 @@ def test_only_one_worker_can_claim_a_message(context):
     assert [outbox._mark_as_sending(message().id) for _ in range(2)] == [True, False]
 
 
-def test_late_result_of_a_worker_presumed_dead_is_still_recorded(one_channel):
+def test_message_is_recorded_as_sent_even_if_its_worker_was_presumed_dead(one_channel):
     """Meanwhile another worker finds the message 发送中, and marks it as unknown."""
     one_channel.answers["one://"] = send_next_message
     put()

@@ -79,7 +79,7 @@ def test_ensure_job_keeps_one_job_with_the_earliest_due_time():
 
 
 @pytest.mark.both_engines
-def test_a_failure_is_listed_until_the_same_job_succeeds():
+def test_failed_job_is_listed_until_a_job_with_the_same_arguments_succeeds():
     """The next night's success makes the last one's failure good; another import's success does not."""
 
     def ended(state: JobState, **arguments: object) -> None:

@@ -4,7 +4,7 @@ from tests.journeys.browser_user import PHONE
 from tests.journeys.judging import SHORT, line, marks_of, prepare, tap
 
 
-def test_a_mark_that_got_503_is_sent_again_without_a_tap(walker, house):
+def test_mark_is_resent_automatically_after_a_503_response(walker, house):
     prepare(house.app, *SHORT)
     gu = walker("gu", size=PHONE).open("/sheets/day#s1")
     gu.forgiven = ("503",)

@@ -16,7 +16,7 @@ from xiqiao.core.db import db
 SOON = today() + timedelta(days=12)
 
 
-def test_redrawing_the_month_keeps_a_half_typed_date(walker):
+def test_date_field_keeps_half_typed_text_when_its_calendar_is_refreshed(walker):
     feng, late = walker("feng").open("/calendar/events/new"), []
     day, turn = feng.page.locator("#day"), feng.page.locator("#day-turn-1")
     feng.page.route("**/*starts=*", lambda route: late.append(route), times=1)
@@ -49,7 +49,7 @@ def test_month_navigation_works_and_cancelled_events_are_struck_out(walker, hous
     hebo.arrives(here)
 
 
-def test_notice_is_saved_as_a_picture_and_a_pasted_chain_becomes_replies(walker, house):
+def test_event_notice_can_be_saved_as_a_picture_and_replies_can_be_pasted_from_a_chat(walker, house):
     with house.app.app_context():
         key = published("东一", SOON, title="走访老党员", wants_reply=True).id
         names = [member.name for member in expected_people(loaded(key))]

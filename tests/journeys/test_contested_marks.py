@@ -70,7 +70,7 @@ class TestTwoMarksOfOneIndicator:
         line(gu, "已保存")
         assert marks_of(house.app) == {"无障碍与适老": "A"}
 
-    def test_two_tabs_show_and_keep_the_last_mark(self, gu, house):
+    def test_latest_mark_wins_when_a_judge_scores_in_two_browser_tabs(self, gu, house):
         """A in one tab, then D in the other, both without a network; a reason in the first one changes no mark."""
         first, second = gu.page, gu.context.new_page()
         second.goto("/sheets/1")

@@ -52,7 +52,7 @@ def test_a_draft_is_offered_to_its_writer_until_it_is_submitted_or_discarded(wal
     feng.comes_true(NONE)
 
 
-def test_form_shown_again_with_errors_does_not_offer_its_own_draft(walker):
+def test_form_with_validation_errors_does_not_offer_to_restore_the_text_just_submitted(walker):
     """The server returns name and phone in another spelling than typed. A draft restores radio buttons, too."""
     feng = walker("feng").open("/members/enrol/4")
     feng.fill("姓名", "李　明")

@@ -21,7 +21,7 @@ def tally(gu):
     return gu.page.locator(".tally")
 
 
-def test_the_sum_counts_complete_marks_only(gu, house):
+def test_score_sheet_total_includes_only_complete_marks(gu, house):
     """Full-width digits count; a missing, refused or withdrawn figure does not."""
     entry(gu, "满意度").fill("８")
     expect(tally(gu)).to_have_text("0 / 22 0 分")

@@ -53,7 +53,7 @@ def phone(browser, house, profile, offline: bool = False) -> Iterator[Page]:
     assert not faults
 
 
-def test_day_page_works_offline_after_a_browser_restart_on_plain_http(browser, house, by_name, tmp_path):
+def test_judges_day_page_works_offline_after_a_browser_restart_on_plain_http(browser, house, by_name, tmp_path):
     prepare(house.app, *SHORT)
     with phone(browser, house, tmp_path / "profile") as page:
         page.goto("/sheets/day")
@@ -127,7 +127,7 @@ def stored_total(house, station_id):
         return points_text(points_so_far(cards_of(sheet)))
 
 
-def test_a_sheet_returned_after_an_objection_says_why(walker, house):
+def test_score_sheet_returned_after_an_objection_shows_the_reason(walker, house):
     with house.app.app_context():
         round_, _ = announced()
         upheld(round_.id)
@@ -188,7 +188,7 @@ def test_interrupted_refresh_keeps_the_older_offline_copy(walker, house, by_name
     calm(gu)
 
 
-def test_day_page_opens_offline_in_a_secure_context(walker, house):
+def test_judges_day_page_opens_offline_in_a_secure_context(walker, house):
     """Make the browser treat the address as https, which lets it keep pages."""
     prepare(house.app, *SHORT)
     gu = walker("gu", size=PHONE, has_touch=True, is_mobile=True).open("/sheets/day")
@@ -292,7 +292,7 @@ def rate_short(judge):
         card.get_by_text(name, exact=True).click()
 
 
-def test_a_skipped_station_is_proposed_last(walker, house):
+def test_station_skipped_by_a_judge_is_suggested_after_the_remaining_stations(walker, house):
     with house.app.app_context():
         short_round()
     judge = walker("judge-a", size=PHONE).open("/sheets/day#s2")
@@ -321,7 +321,7 @@ def test_sheet_can_be_submitted_after_a_rubric_figure_changed(walker, house, lin
     calm(judge)
 
 
-def test_day_page_promises_offline_use_only_in_tested_browsers(walker, house):
+def test_judges_day_page_promises_offline_use_only_in_tested_browsers(walker, house):
     prepare(house.app, *SHORT)
     android = "Mozilla/5.0 (Linux; Android 12{}) AppleWebKit/537.36 (KHTML, like Gecko) {}Chrome/111.0.0.0 Mobile Safari/537.36{}"
     for agent, words in (

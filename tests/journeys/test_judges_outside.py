@@ -124,7 +124,7 @@ def test_signing_out_keeps_unsent_marks_if_the_device_store_is_unreadable(phone,
     assert marks_of(house.app) == {"站点标识": "0"}
 
 
-def test_marks_stay_queued_while_outside_scoring_is_off_or_the_round_is_stopped(phone, house):
+def test_marks_stay_queued_while_internet_scoring_is_disabled_or_the_round_is_stopped(phone, house):
     switch(house, False)
     rate(phone.page)
     card(phone, "站点标识").locator("input[type=file]").set_input_files(noisy_photograph(1, (200, 250)))

@@ -36,7 +36,7 @@ FIRST_SCREEN = """look => {
 }"""
 
 
-def test_first_phone_screen_of_a_list_shows_enough_rows(walker, house):
+def test_list_pages_show_at_least_four_rows_on_a_phone_without_scrolling(walker, house):
     with house.app.app_context():
         decided()
         for _ in range(6):

@@ -45,7 +45,7 @@ def test_vote_button_needs_no_scrolling_and_is_replaced_by_the_result(walker, ho
     feng.step("entered")
 
 
-def test_double_tap_answers_only_one_question_and_does_not_shift_the_rows(walker, house):
+def test_double_tap_on_the_minutes_page_answers_only_one_question(walker, house):
     clerk_of(house)
     feng = walker("feng", size=PHONE).open("/meetings/1/minutes")
     button = feng.page.locator("#ask-place").get_by_role("button", name="祠堂").first

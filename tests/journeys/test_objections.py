@@ -6,7 +6,7 @@ from tests.appraisal.results.helpers import announced
 from xiqiao.core.db import db
 
 
-def test_objection_and_its_errors_appear_within_the_viewport(walker, house):
+def test_submitted_objection_or_its_validation_error_is_visible_without_scrolling(walker, house):
     with house.app.app_context():
         announced()
         db.session.commit()

@@ -8,7 +8,7 @@ from xiqiao.calendar.replies.participants import expected_people
 from xiqiao.core.db import db
 
 
-def test_ticked_arrivals_become_the_attendance_of_the_record(walker, house):
+def test_arrivals_at_an_event_are_copied_to_the_attendance_of_its_meeting_record(walker, house):
     with house.app.app_context():
         coming, past = (published("东一", day, title="主题党日", wants_reply=True).id for day in (soon(9), ago(1)))
         for letter in "一二三四五六七八九十甲乙丙丁戊己庚辛壬癸"[: 30 - len(expected_people(loaded(past)))]:

@@ -28,7 +28,7 @@ def item(house, record):
     return ask
 
 
-def test_autosave_counts_as_saved_only_after_a_real_server_response(walker, record, item):
+def test_autosave_shows_success_only_after_the_server_confirms_it(walker, record, item):
     """Without a network; the answer is lost after the server did its work, or the attempt on its way; then a proxy and the
     gate of a foreign network speak instead. It is saved without another key."""
     feng = walker("feng").open(f"/meetings/{record}/minutes")

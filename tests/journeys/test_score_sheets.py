@@ -72,7 +72,7 @@ class TestWithoutANetwork:
         line(gu, "已保存")
         assert marks_of(house.app, "gu") == {"无障碍与适老": "B"}
 
-    def test_offline_links_and_buttons_show_a_notice_and_stay_on_the_page(self, gu):
+    def test_pressing_a_link_or_button_while_offline_shows_a_notice_on_the_score_sheet(self, gu):
         tap(gu, "无障碍与适老", "B")
         line(gu, "已保存")
         with gu.without_network():

@@ -212,7 +212,7 @@ def test_recorder_can_mark_twelve_of_fifty_members_absent_on_a_phone(walker, hou
     assert Counter(reasons) == {AbsenceReason.ILLNESS: 6, AbsenceReason.WORK_AWAY: 6}
 
 
-def test_word_file_is_read_on_selection_and_photographs_survive_a_form_error(walker):
+def test_new_meeting_form_reads_a_word_file_and_keeps_photographs_after_an_error(walker):
     document = Document()
     document.add_paragraph(minutes("summary-decisions"))
     document.save(content := BytesIO())
@@ -236,7 +236,7 @@ def test_word_file_is_read_on_selection_and_photographs_survive_a_form_error(wal
     feng.step("book")
 
 
-def test_criticism_question_is_answered_in_place_after_adding_a_photograph(walker):
+def test_question_about_self_criticism_can_be_answered_after_adding_a_photograph(walker):
     feng = walker("feng", size=PHONE).open("/meetings/new")
     feng.page.get_by_text("支委会", exact=True).click()
     feng.page.get_by_role("button", name="今天").click()

@@ -53,7 +53,7 @@ def test_text_typed_just_before_printing_or_submitting_is_saved(feng, stored):
         feng.page.go_back()
 
 
-def test_an_unsaved_sentence_stops_the_submission(feng, stored):
+def test_meeting_record_is_not_submitted_while_its_text_is_unsaved(feng, stored):
     """After it was saved, or if the answer is lost, the page asks to press again."""
     feng.forgiven = ("ERR_FAILED", "htmx:")
     feng.page.route("**/items/*", lambda route: route.abort(), times=2)
@@ -76,7 +76,7 @@ def test_an_unsaved_sentence_stops_the_submission(feng, stored):
     assert stored(lambda meeting: meeting.state) is MeetingState.AWAITING
 
 
-def test_an_unsaved_vote_or_task_stops_the_submission(feng, stored):
+def test_meeting_record_is_not_submitted_while_a_vote_or_task_is_unsaved(feng, stored):
     feng.page.locator("#voting summary").first.click()
     feng.page.get_by_text("有表决或选举").click()
     feng.follow("党员大会决议", within="#main")

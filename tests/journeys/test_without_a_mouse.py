@@ -83,7 +83,7 @@ def test_focus_moves_to_an_opened_vote_form_and_then_to_the_saved_votes(walker, 
     expect(feng.page.locator("#votes").get_by_role("heading", name="表决", exact=True)).to_be_focused()
 
 
-def test_tab_key_moves_from_a_ticked_row_to_the_skip_link_for_bulk_actions(walker):
+def test_bulk_actions_can_be_reached_by_keyboard_from_a_selected_row(walker):
     feng = walker("feng").open("/calendar/manage")
     assert feng.page.evaluate(COVERED) == []
     feng.page.locator(".do-rows input").nth(2).press("Space")
@@ -94,7 +94,7 @@ def test_tab_key_moves_from_a_ticked_row_to_the_skip_link_for_bulk_actions(walke
     expect(feng.page.get_by_role("button", name="改期", exact=True)).to_be_focused()
 
 
-def test_no_bar_covers_a_field_while_the_phone_keyboard_is_open(walker, gu, house):
+def test_toolbars_do_not_cover_fields_while_the_phone_keyboard_is_open(walker, gu, house):
     with house.app.app_context():
         meeting = started("东一").id
     feng = walker("feng", size=PHONE)

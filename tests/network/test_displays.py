@@ -22,7 +22,7 @@ def test_pledge_is_shown_until_withdrawn_and_its_text_is_never_logged(visitor, i
     assert "祠堂" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
 
 
-def test_village_edits_its_brand_with_an_optional_photograph(visitor):
+def test_village_brand_can_be_saved_with_or_without_a_photograph(visitor):
     wen, path = visitor("wen"), f"/units/{VILLAGE}/brand"
     assert "写樵东村的" in wen.open("/brands")
     fields = {"brand": "党群同心圆", "brand_text": "每月围一张圆桌。"}

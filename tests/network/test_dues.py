@@ -54,14 +54,14 @@ def test_lapsed_posts_are_shown_only_to_editors_of_the_unit(visitor, in_db):
         assert "需要办理" not in visitor(login).open(f"/units/{BRANCH}"), login
 
 
-def test_upcoming_first_secretary_and_term_are_not_reported_as_missing(visitor, in_db):
+def test_unit_page_does_not_report_a_secretary_or_term_as_missing_if_one_starts_soon(visitor, in_db):
     with in_db:
         elect(unit("樵东村"), ago(-7))
         appoint(member("何炳坤"), PostKind.SECRETARY, ago(-7), "樵东村")
     assert "还没有登记" not in visitor("lin").open(f"/units/{VILLAGE}")
 
 
-def test_branch_with_nothing_due_and_functional_branch_show_no_open_issues(visitor, in_db):
+def test_unit_page_shows_no_open_issues_if_nothing_is_due(visitor, in_db):
     with in_db:
         unit("东一").enabled_on = None  # or its meetings would be due
         member("郭美玲").group_id = unit("第二小组").id

@@ -21,7 +21,7 @@ def empty_branch(context):
     db.session.commit()
 
 
-def test_band_label_gives_its_first_and_last_year():
+def test_age_band_label_shows_the_lowest_and_highest_age():
     assert band_labels([31, 36, 37], "岁") == {0: "30岁及以下", 31: "31至35岁", 36: "36岁", 37: "37岁及以上"}
 
 
@@ -34,7 +34,7 @@ SENTENCES = """
 
 
 @pytest.mark.both_engines
-def test_summary_text_counts_units_members_and_living_guests(context):
+def test_unit_summary_gives_the_numbers_of_units_and_members_and_living_guests(context):
     enter(enrol("何邻居", short="东二"), K.HOSTED, "2026-05-01", place=unit("东一"))
     enter(enrol("何去世", short="东一", kind=K.HOSTED), K.DIED, "2026-05-01")
     enter(enrol("何外出"), K.AWAY, "2026-05-01")

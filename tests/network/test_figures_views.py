@@ -18,13 +18,13 @@ def test_each_figure_links_to_a_list_with_that_number_of_people(visitor):
         assert office.open(path).html.count('<th role="rowheader"') == int(number), path
 
 
-def test_leaders_see_figures_without_names_and_villages_see_only_their_own(visitor):
+def test_member_statistics_hide_names_from_leaders_and_are_closed_to_other_villages(visitor):
     assert "/figures/people" not in visitor("chen").open("/units/1/figures")
     assert "/figures/people" in visitor("liang").open("/units/4/figures")
     visitor("liang").open("/units/6/figures", status=403)
 
 
-def test_figures_page_handles_dates_before_the_unit_and_invalid_queries(visitor, in_db):
+def test_member_statistics_page_does_not_crash_on_invalid_dates_or_filters(visitor, in_db):
     lin, key = visitor("lin"), in_db(lambda: branch("西二", founded_on=today()).id)
     assert "这一天没有这个单位" in lin.open(f"/units/{key}/figures?on=2020-1-1")
     lin.open(f"/units/{key}/figures/people?on=2020-1-1", status=404)

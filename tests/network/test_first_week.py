@@ -76,5 +76,5 @@ def test_branch_counts_as_having_a_clerk_if_its_village_has_one(app):
         assert (unit("东一").name in missing, unit("西一").name in missing) == (False, True)
 
 
-def test_new_meeting_page_offers_the_office_a_branch_within_a_village(visitor, in_db):
+def test_new_meeting_page_lets_the_office_choose_a_branch_of_a_village(visitor, in_db):
     assert f'/meetings/new?unit={in_db(lambda: unit("东一").id)}"' in visitor("lin").open("/meetings/new").html

@@ -5,7 +5,7 @@ from xiqiao.core.display.qr_codes import qr
 PHONES = "/first-week/phones"
 
 
-def test_phone_step_without_a_public_url_shows_the_server_address_and_alternatives(visitor):
+def test_phone_setup_page_shows_the_local_address_if_there_is_no_public_url(visitor):
     office = visitor("zhou")
     setup = office.open("/first-week")
     assert PHONES in setup
@@ -18,7 +18,7 @@ def test_phone_step_without_a_public_url_shows_the_server_address_and_alternativ
     assert "http://192.168.1.20:5001" in office.client.get(PHONES, base_url="http://192.168.1.20:5000").text
 
 
-def test_phone_step_with_a_public_url_shows_its_qr_code(app, visitor, monkeypatch):
+def test_phone_setup_page_shows_a_qr_code_of_the_public_url(app, visitor, monkeypatch):
     monkeypatch.setitem(app.config, "PUBLIC_URL", "https://www.district.example/xqdj/")
     (code,) = visitor("zhou").open(PHONES).document.all("img")
     assert code["src"] == qr("https://www.district.example/xqdj/privacy")

@@ -19,7 +19,7 @@ from xiqiao.network.units import name_within
         ("樵园花园", "樵园社区", "樵园花园"),
     ],
 )
-def test_name_within_drops_the_village_only_from_numbered_branches(name, village, expected):
+def test_village_prefix_is_dropped_only_from_the_names_of_numbered_branches(name, village, expected):
     assert name_within(name, village) == expected
 
 

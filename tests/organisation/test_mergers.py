@@ -84,7 +84,7 @@ def test_ended_unit_cannot_be_restored_if_its_parent_has_ended_or_its_name_is_ta
         assert_refused("又有变动", undo_ending, ended_unit, by=office, at=now())
 
 
-def test_merger_moves_members_and_subunits_from_the_next_day(office, person):
+def test_merger_moves_members_and_subunits_to_the_successor_on_the_next_day(office, person):
     old, joint = branch("西二"), branch("联合一", form=UnitForm.JOINT_BRANCH, founded_on=today())
     group, member = group_of(old), member_of(old)
     for began_on in (date(2021, 3, 2), date(2026, 3, 2), ago(-9)):

@@ -59,7 +59,7 @@ def test_queries_for_a_past_date_return_the_units_and_names_of_that_date(village
     assert (queries.unit_as_of(young, ago(3)), queries.unit_ids_below(young, ago(3))) == (young, [young.id])
 
 
-def test_find_units_matches_current_units_by_partial_name_or_pinyin():
+def test_unit_search_finds_current_units_by_partial_name_or_pinyin():
     for words in ("东一", "dy", "dongyi", "樵东 经济社 东一", "ＤＹ", "东一经济社", "“樵东村”，东一。"):
         assert unit("东一") in queries.find_units(words), words
     for words in ("", "  ", "%", "_", "西四", "x" * 300, "\\"):
@@ -70,7 +70,7 @@ def test_find_units_matches_current_units_by_partial_name_or_pinyin():
     assert [where(queries.of_units(Unit.id, words)) for words in ("西五支部", "西四")] == ["西五 老组 新组", ""]
 
 
-def test_village_names_covers_ended_villages_but_not_town_organs():
+def test_village_name_lookup_includes_ended_villages_but_not_town_organs():
     end(branch("新涌社区", "西樵镇", UnitKind.COMMUNITY))
     places = map(unit, ("新组", "新涌社区", "机关一支部", "西樵镇"))
     villages = [queries.village_names().get(first_level_of(place.path)) for place in places]

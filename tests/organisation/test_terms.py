@@ -24,7 +24,7 @@ def due(until):
     return names(place for _, place in db.session.execute(terms_due(until)))
 
 
-def test_term_length_depends_on_the_unit_and_the_rule_on_election_day(office):
+def test_committee_term_length_follows_the_rule_for_the_unit_on_election_day(office):
     set_rule(TERM_YEARS, 4, date(2026, 3, 11))
     places = ["樵东村", "樵园社区", "东一", "樵园花园", "机关一支部"]
     assert [elect(unit(short), MARCH).due_on for short in places] == [date(2031, 3, 10)] * 4 + [date(2029, 3, 10)]

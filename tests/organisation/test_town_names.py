@@ -81,7 +81,7 @@ def test_wording_for_dates_before_the_change_to_a_subdistrict_is_unchanged(conte
     assert [town_wording("上级党委", day) for day in (date(2020, 1, 1), today())] == ["上级党委", "上级党工委"]
 
 
-def test_subdistrict_form_and_figures_use_its_working_committee_name(visitor, in_db):
+def test_subdistrict_pages_say_working_committee_instead_of_party_committee(visitor, in_db):
     in_db(become_a_street)
     town_id, community_id = in_db(lambda: (unit("白沙街道").id, unit("樵园社区").id))
     office = visitor("lin")

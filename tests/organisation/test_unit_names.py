@@ -80,7 +80,7 @@ def test_similar_unit_name_is_proposed_but_never_matched():
         assert finder.find(word, is_branch).why_not("支部") == sentence
 
 
-def test_only_the_first_forty_unknown_names_get_proposals():
+def test_unit_finder_suggests_similar_units_for_only_the_first_forty_unknown_names():
     finder = UnitFinder(units().values())
     proposals = [names(finder.find("机关" + " " * number).similar) for number in range(41)]
     assert proposals == ["机关一支部"] * 40 + [""]

@@ -51,7 +51,7 @@ def history(place):
     return [(state.short_name, state.since, state.until, state.basis) for state in states_of(place)]
 
 
-def test_each_unit_kind_allows_only_certain_forms_and_parents():
+def test_each_unit_kind_allows_only_certain_organisation_forms_and_parents():
     for value, forms, sentence in cases(KINDS):
         kind = UnitKind(value)
         assert why_not_form(kind, None) == f"{kind.label}的组织形式应是{forms}。"
@@ -100,7 +100,7 @@ def test_invalid_unit_move_is_refused():
     move(lower, "公司", MARCH)
 
 
-def test_dated_change_keeps_the_name_history_and_a_correction_rewrites_it():
+def test_unit_name_history_is_extended_by_a_dated_change_but_rewritten_by_a_correction():
     place = branch("西二", founded_on=date(2020, 1, 1))
     change(place, short_name="改错了", since=MARCH, basis=BASIS)
     assert one(Entry, act="unit.edited", ref_id=place.id).facts["changes"] == {"简称": ["西二", "改错了"]}
@@ -117,7 +117,7 @@ def test_dated_change_keeps_the_name_history_and_a_correction_rewrites_it():
     assert state_on(place, BEGINNING), "no day of it is lost"
 
 
-def test_move_takes_subunits_along_and_keeps_the_earlier_history(office):
+def test_moving_a_unit_also_moves_its_subunits_and_keeps_their_history(office):
     place, group, old, new = map(unit, ("东一", "第一小组", "樵东村", "樵西村"))
     move(place, "樵西村", MARCH)
     assert (place.parent_id, group.path, group.version) == (new.id, f"{new.path}{place.id}/{group.id}/", 2)
@@ -129,7 +129,7 @@ def test_move_takes_subunits_along_and_keeps_the_earlier_history(office):
     )
 
 
-def test_branch_with_affiliated_members_cannot_become_functional():
+def test_branch_with_affiliated_members_cannot_be_made_a_functional_branch():
     place = branch("樵园雅居", "樵园社区", UnitKind.RESIDENTIAL_BRANCH)
     member = member_of(place)
     assert_refused("1 名党员的组织关系在这里", change, place, is_functional=True, since=today(), basis=BASIS)

@@ -59,7 +59,7 @@ def test_recorder_can_edit_the_phone_of_their_own_branch_only(visitor, in_db):
     person.open(f"/units/{SECOND}/phone", status=403)
 
 
-def test_edit_form_rewrites_history_unless_a_start_date_is_given(visitor, in_db):
+def test_editing_a_unit_adds_a_history_entry_only_if_a_start_date_is_given(visitor, in_db):
     person, path = visitor("lin"), f"/units/{BRANCH}/edit"
     assert "只有小区" in person.fill_in(path, is_functional="y", status=422)
     form = person.open(path)
@@ -82,7 +82,7 @@ def test_edit_form_rewrites_history_unless_a_start_date_is_given(visitor, in_db)
     assert "批复" in person.open(f"/units/{BRANCH}").words.partition("沿革")[2]
 
 
-def test_move_form_moves_a_branch_to_another_village_from_the_chosen_date(visitor, in_db):
+def test_branch_can_be_moved_to_another_village_as_of_a_chosen_date(visitor, in_db):
     person, path = visitor("lin"), f"/units/{BRANCH}/move"
     assert (
         "请选择 樵东村 樵西村 樵园社区 樵泰社区 樵乐社区 山根社区 东碧社区 西樵社区 从哪天起" in person.open(path).words

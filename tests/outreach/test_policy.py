@@ -31,7 +31,7 @@ def test_outreach_permissions_match_the_expected_table(context, person):
     policy.check(TABLE, arguments, person)
 
 
-def test_visible_notes_agrees_with_the_keep_outreach_permission(context, person):
+def test_outreach_notes_are_listed_only_for_users_with_the_keep_outreach_permission(context, person):
     arranged()
     for village in ("樵东村", "樵西村"):
         heard(village, by="zhou")

@@ -40,7 +40,7 @@ def test_matter_created_from_a_note_links_back_to_the_note(visitor, in_db, team)
     assert "已经转为事项" in chen.post(f"{NOTE}/withdrawal", status=409)
 
 
-def test_team_member_is_redirected_to_the_village_if_the_new_matter_is_unreadable(visitor, in_db):
+def test_team_member_who_may_not_read_their_new_matter_is_sent_to_the_village_page(visitor, in_db):
     in_db(lambda: (arranged(names=["何炳坤"]), heard(by="hebo")))
     hebo = visitor("hebo")
     assert not hebo.open(f"{TO_MATTER}?track=project").form(TO_MATTER)["fields"]["text"], "projects have more readers"
@@ -60,7 +60,7 @@ def test_only_the_team_the_village_and_the_office_can_read_a_note(visitor, in_db
     assert "路灯" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
 
 
-def test_an_empty_or_future_note_is_refused(visitor, team):
+def test_empty_or_future_dated_outreach_note_is_refused(visitor, team):
     chen = visitor("chen")
     assert "请写一句话。" in chen.fill_in(NEW_NOTE, status=422, note=" ")
     assert "走访日期不能在今天以后。" in chen.fill_in(NEW_NOTE, status=422, note=HEARD, made_on=soon(1))
@@ -114,7 +114,7 @@ def test_only_village_events_offer_to_write_an_outreach_note(visitor, in_db):
         assert ("填写驻点记录" in visitor("lin").open(f"/calendar/events/{key}")) == is_offered, holder
 
 
-def test_new_team_starts_tomorrow_and_both_teams_may_write_until_then(visitor, in_db, team):
+def test_old_and_new_outreach_teams_can_both_write_notes_on_the_day_of_the_change(visitor, in_db, team):
     zhou = visitor("zhou")
     zhou.fill_in(ARRANGEMENT, team="区文杰", weekday=3, starts_minute="晚上7点", ends_minute="9点")
     for path in (VILLAGE, "/outreach"):
@@ -127,7 +127,7 @@ def test_new_team_starts_tomorrow_and_both_teams_may_write_until_then(visitor, i
         assert [guest.name for guest in series.invitees] == ["区文杰"]
 
 
-def test_arrangement_with_zero_duration_or_a_stale_form_is_refused(visitor, team):
+def test_outreach_schedule_is_refused_if_its_duration_is_zero_or_the_form_is_stale(visitor, team):
     zhou = visitor("zhou")
     page = zhou.open(ARRANGEMENT)
     assert 'href="#ends_minute"' in zhou.submit(page, ARRANGEMENT, status=422, ends_minute="15:00")
@@ -137,7 +137,7 @@ def test_arrangement_with_zero_duration_or_a_stale_form_is_refused(visitor, team
     zhou.submit(refused, ARRANGEMENT, status=303)
 
 
-def test_changing_the_series_in_the_calendar_keeps_its_team(visitor, in_db, team):
+def test_outreach_series_keeps_its_team_when_edited_in_the_calendar(visitor, in_db, team):
     zhou, path = visitor("zhou"), f"/calendar/series/{team}/change"
     zhou.submit(zhou.fill_in(path, status=None, starts="14:00", reason="天黑得早"), path, status=303)
     with in_db:
@@ -145,7 +145,7 @@ def test_changing_the_series_in_the_calendar_keeps_its_team(visitor, in_db, team
         assert (series.rhythm_text, [guest.name for guest in series.invitees]) == ("每周二 14:00–18:30", ["陈立民"])
 
 
-def test_theme_page_lists_visits_and_shows_notes_only_to_their_readers(visitor, in_db, team):
+def test_outreach_theme_page_shows_each_note_only_to_users_who_may_read_it(visitor, in_db, team):
     with in_db:
         themed()
         for village in ("樵东村", "樵西村"):
@@ -157,7 +157,7 @@ def test_theme_page_lists_visits_and_shows_notes_only_to_their_readers(visitor, 
             assert (f"{village}有人接到" in page) is (village in read), (login, village)
 
 
-def test_note_belongs_to_the_theme_running_on_its_date_unless_marked_as_separate(visitor, in_db, team):
+def test_outreach_note_belongs_to_the_theme_of_its_date_unless_marked_as_separate(visitor, in_db, team):
     in_db(themed)
     chen = visitor("chen")
     assert "反诈宣传" in chen.open(NEW_NOTE)
@@ -173,7 +173,7 @@ def test_note_belongs_to_the_theme_running_on_its_date_unless_marked_as_separate
     assert "陈立民，反诈宣传" in chen.open(VILLAGE)
 
 
-def test_office_publishes_a_theme_with_one_form(visitor, team):
+def test_office_can_publish_an_outreach_theme_with_one_form(visitor, team):
     zhou, path = visitor("zhou"), "/outreach/themes/new"
     fields = {"title": "防汛提醒", "since": "2027-5-1", "until": "2027-5-20"}
     for until in ("2027-4-30", "2027-12-1"):

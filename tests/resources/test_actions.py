@@ -40,7 +40,7 @@ def opened_again(resource):
     reopen(resource, drawn_from=resource.version, by=None)
 
 
-def test_every_place_attribute_has_a_label_form_field_and_import_column():
+def test_every_place_attribute_has_a_label_a_form_field_and_an_import_column():
     labels = attribute_labels(Place)
     assert [*labels, "higher"] == [column.key for column in PlacesImporter.columns]
     assert not [name for name in labels if not {name, f"{name}_id"} & set(dir(PlaceForm))]
@@ -57,7 +57,7 @@ def test_place_names_are_unique_within_a_unit(context):
     assert "请恢复使用" in refusal(room)
 
 
-def test_lecturer_edit_logs_the_topics_and_masks_the_phone(lecturer):
+def test_log_entry_for_an_edited_lecturer_shows_the_topics_and_a_masked_phone(lecturer):
     speaker = lecturer("程晓岚")
     change(speaker, topics=("一", "二", "三"))
     change(speaker, topics=("三", "一"), phone="13900000001")
@@ -105,7 +105,7 @@ def test_a_place_cannot_be_closed_before_the_last_event_there(place):
     shut(place(hall.name), days)
 
 
-def test_routes_through_a_place_excludes_closed_routes(place):
+def test_closed_routes_are_not_listed_among_the_routes_through_a_place(place):
     hall = place("红动西樵主题展馆")
     assert not routes_through(place("机关党员活动室").id, today())
     for route in routes_through(hall.id, today()):
@@ -113,7 +113,7 @@ def test_routes_through_a_place_excludes_closed_routes(place):
     assert not routes_through(hall.id, soon(1))
 
 
-def test_resources_in_use_prevent_dissolving_a_unit_but_a_merger_moves_them(person, new_entries):
+def test_active_places_and_lecturers_block_the_dissolution_of_a_unit_but_not_its_merger(person, new_entries):
     old, successor = create_unit(UnitKind.COOPERATIVE_BRANCH, "东四支部", "东四", unit("樵东村")), unit("东二")
     closed = room("东四")
     change(closed, name="旧活动室")

@@ -28,6 +28,6 @@ def test_lecturer_phone_is_masked_without_permission(phone, may_read, expected):
         (True, ("讲解138****1234", "预约139****5678", "")),
     ],
 )
-def test_stop_texts_on_the_public_server_mask_phones_and_omit_notes(is_outward, expected):
+def test_public_server_shows_a_route_stop_with_masked_phones_and_without_notes(is_outward, expected):
     stop = Stop(story="讲解13800001234", teaching="预约13900005678", notes="钥匙找陈伯")
     assert stop_texts(stop, is_outward) == expected

@@ -31,7 +31,7 @@ def read_row(app):
     return read
 
 
-def test_invalid_filter_values_do_not_break_the_lists(visitor):
+def test_invalid_filters_do_not_break_the_lists_of_places_routes_and_lecturers(visitor):
     mai = visitor("mai")
     for path in ["/places", "/routes", "/lecturers"]:
         for query in (
@@ -49,7 +49,7 @@ def close_on(name, day):
     place.closed_on, place.closing_reason = day, "装修"
 
 
-def test_resource_lists_are_filtered_by_village_kind_and_search_words(visitor, in_db):
+def test_lists_of_places_routes_and_lecturers_can_be_filtered(visitor, in_db):
     mai, closed_today = visitor("mai"), "樵园党建主题园区"
     in_db(lambda: close_on(closed_today, today()))
     assert closed_today not in mai.open("/places?state=closed"), "it is open until tonight"
@@ -136,7 +136,7 @@ def test_stale_place_form_is_refused_and_only_editors_see_the_edit_history(visit
     assert "修改记录" not in visitor("mai").open("/places/7")
 
 
-def test_place_can_be_closed_and_reopened_and_the_closing_form_lists_its_routes(lin, in_db, read_row):
+def test_place_can_be_closed_and_reopened(lin, in_db, read_row):
     page = lin.open("/places/3/close")
     assert "经过这里" in page
     assert "经过这里" not in lin.open("/lecturers/3/close")
@@ -274,7 +274,7 @@ def test_place_search_omits_closed_places_and_ranks_short_names_first(app):
         assert next(find_routes(None, ["初心"])).note == "红色线路，红色岁月"
 
 
-def test_editing_keeps_values_that_are_no_longer_offered(visitor, in_db, read_row):
+def test_resource_edit_forms_keep_stored_choices_that_are_no_longer_offered(visitor, in_db, read_row):
     place = read_row(Place, id=read_row(Stop, id=1).place_id)
     with in_db:
         close_on(place.name, ago(1))
@@ -292,6 +292,6 @@ def test_editing_keeps_values_that_are_no_longer_offered(visitor, in_db, read_ro
     assert f"/ {place.name}" not in visitor("lin").open("/routes/2/stops/new")
 
 
-def test_stop_can_be_edited_even_if_all_places_are_closed(visitor, in_db):
+def test_route_stop_can_be_edited_even_if_all_places_are_closed(visitor, in_db):
     in_db(lambda: db.session.execute(update(Place).values(closed_on=ago(1), closing_reason="装修")))
     visitor("lin").fill_in("/stops/1/edit")

@@ -34,7 +34,7 @@ def test_default_appraisal_label_is_star_rating(context):
     assert in_force(APPRAISAL_LABEL) == "星级评定"
 
 
-def test_dated_default_value_applies_from_its_own_date(context):
+def test_dated_default_of_a_rule_applies_only_from_its_start_date(context):
     """As with the yearly notice of holidays: each year is a first value of its own."""
     yearly = Definition(
         "test.yearly", "年度", "试验", Number("天", 0, 99), (First(1, "甲"), First(2, "乙", ON)), "office", ""

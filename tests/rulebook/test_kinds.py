@@ -32,7 +32,7 @@ KINDS = {
         ("lines", "机关\n\n  村（社区） \n校园", ["机关", "村（社区）", "校园"]),
     ],
 )  # fmt: skip
-def test_rule_value_is_parsed_and_round_trips_through_show(kind, text, value):
+def test_rule_value_is_unchanged_after_being_formatted_and_parsed_again(kind, text, value):
     assert KINDS[kind].parse(text) == value
     assert KINDS[kind].parse(KINDS[kind].show(value)) == value
 

@@ -105,7 +105,7 @@ def kill_while_confirming(office: Office, key: int, seconds: float) -> None:
         assert office.written(key) == (office.rows, office.rows * 3, BatchState.CONFIRMED)
 
 
-def test_a_batch_is_imported_whole_or_not_at_all(context, amount):
+def test_killed_import_writes_all_of_its_rows_or_none(context, amount):
     office = Office(amount(100, 3_000))
     seconds = undisturbed(office)
     for _ in range(amount(1, 25)):

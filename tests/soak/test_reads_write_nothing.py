@@ -53,7 +53,7 @@ def test_connection_can_alternate_between_read_only_and_writing(app):
             db.session.rollback()
 
 
-def test_reader_sees_a_consistent_snapshot(app):
+def test_read_only_transaction_sees_a_consistent_snapshot(app):
     with app.app_context(), reading():
         first = db.session.scalar(select(Suggestion.text).where(Suggestion.id == 1))
         with own_transaction(db.engine) as other:

@@ -97,7 +97,7 @@ def test_audit_log_page_returns_503_if_its_access_cannot_be_logged(app, visitor)
         assert count_of(Entry, Entry.act == "access.log_read") == 1
 
 
-def test_refused_post_still_updates_the_last_seen_stamp(app, visitor):
+def test_refused_post_request_still_updates_the_last_seen_time_of_the_session(app, visitor):
     person = visitor("feng")
     token = person.token()
     age_sessions(app)

@@ -36,12 +36,12 @@ MARKERS = {
 
 
 @pytest.mark.parametrize("marker", MARKERS)
-def test_markers_are_evaluated_for_the_target_platform(bundle, marker):
+def test_dependency_markers_are_evaluated_for_the_target_platform_of_the_bundle(bundle, marker):
     for platform in bundle.PLATFORMS:
         assert platform.needs(marker) is MARKERS[marker][platform.facts["platform_system"]]
 
 
-def test_package_is_required_only_for_matching_processors_and_python_versions(bundle):
+def test_bundle_needs_a_package_only_if_the_cpu_and_python_version_match_its_marker(bundle):
     markers = [marker for pin, marker in bundle.locked() if pin.startswith("pysqlite3==")]
     assert [platform.name for platform in bundle.PLATFORMS if not platform.needs(*markers)] == ["linux-aarch64"]
     assert not any(platform.needs("python_version >= '3.14'") for platform in bundle.PLATFORMS)

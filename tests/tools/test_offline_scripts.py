@@ -75,7 +75,7 @@ def test_start_script_unpacks_again_only_for_a_newer_archive_or_a_broken_copy(st
     assert run("sh", folder / "start.sh")[0] == ["new run"]
 
 
-def test_make_targets_and_the_venv_path_of_earlier_releases_still_work(stick, run):
+def test_makefile_targets_and_venv_path_of_earlier_releases_still_work(stick, run):
     folder = stick("new")
     assert run("make", "-C", folder, "setup")[0] == []
     assert run(folder / ".venv/bin/xiqiao", "upgrade")[0] == ["new upgrade"]

@@ -49,13 +49,13 @@ def test_independent_tools_are_short_and_need_only_the_standard_library(name, mo
     assert len(source.splitlines()) <= most_lines
 
 
-def test_random_rounds_recount_to_the_same_result(request):
+def test_recount_agrees_with_the_results_of_random_appraisal_rounds(request):
     """Ten thousand with `--soak`."""
     for seed in range(10_000 if request.config.getoption("--soak") else 400):
         assert difference(lines_of(seed)) is None, f"seed {seed}"
 
 
-def test_random_rounds_cover_the_hard_cases():
+def test_random_appraisal_rounds_include_ties_and_other_edge_cases():
     """Otherwise agreeing on them would mean little."""
     results = [line for seed in range(400) for line in lines_of(seed) if line["line"] == "result"]
     for is_hard in (

@@ -90,7 +90,7 @@ def test_old_python_gets_an_error_message_in_both_languages():
     assert "from __future__" not in source
 
 
-def test_front_end_option_uses_the_running_python_and_makes_no_environment(set_up, monkeypatch):
+def test_setup_with_the_front_end_option_creates_no_virtualenv(set_up, monkeypatch):
     monkeypatch.setattr(sys, "argv", ["set_up.py", "--front-end"])
     monkeypatch.setattr(
         set_up, "install_vendor_file", lambda entry, python: set_up.done.append((entry["name"], python))

@@ -96,7 +96,7 @@ def test_exported_log_from_either_engine_verifies_against_its_head_hash(app, tmp
         assert words in done.stdout
 
 
-def test_the_head_may_be_given_with_or_without_its_number(ledger, head, verdict):
+def test_audit_log_verifier_accepts_the_head_hash_with_or_without_its_entry_number(ledger, head, verdict):
     for given in (head, head.split(":")[1], head.replace(":", " ")):
         assert verdict(ledger, "--head", given)[0] == 0, given
 
@@ -139,7 +139,7 @@ TAMPERED = {
 
 
 @pytest.mark.parametrize("how", TAMPERED)
-def test_tampered_file_is_reported_with_its_row(ledger, verdict, how):
+def test_audit_log_verifier_names_the_row_where_the_file_was_tampered_with(ledger, verdict, how):
     tamper, row, word = TAMPERED[how]
     tamper(ledger)
     code, output = verdict(ledger)
@@ -161,7 +161,7 @@ SPELLINGS = {
 
 
 @pytest.mark.parametrize("spelling", SPELLINGS)
-def test_non_canonical_json_line_is_reported(ledger, verdict, spelling):
+def test_audit_log_verifier_rejects_a_line_of_non_canonical_json(ledger, verdict, spelling):
     line = SPELLINGS[spelling](json.loads(ledger[0]))
     assert line != ledger[0]
     code, output = verdict([line, *ledger[1:]])
@@ -178,20 +178,20 @@ def test_truncated_log_is_detected_when_the_head_is_given(ledger, head, verdict)
         assert f"只到第 {int(seq) - 3} 条，末尾被截去" in output
 
 
-def test_without_a_head_the_output_warns_that_truncation_is_undetectable(ledger, verdict):
+def test_audit_log_verifier_warns_that_it_cannot_detect_truncation_without_a_head_hash(ledger, verdict):
     code, output = verdict(ledger[:-3])
     assert code == 0
     assert "没有给出链头" in output
 
 
-def test_earlier_head_verifies_only_the_entries_up_to_it(ledger, verdict):
+def test_earlier_head_hash_verifies_the_audit_log_only_up_to_its_entry(ledger, verdict):
     row = json.loads(ledger[-4])
     code, output = verdict(ledger, "--head", f"{row['seq']}:{row['hash']}")
     assert code == 0
     assert "其后的 3 条" in output
 
 
-def test_rehashed_forgery_is_detected_only_with_the_head(ledger, head, verdict):
+def test_forged_and_rehashed_audit_log_is_detected_only_if_the_head_hash_is_given(ledger, head, verdict):
     rows = [json.loads(line) for line in ledger]
     rows[4]["actor_name"] = "别人"
     forged = rehashed(rows)
@@ -202,26 +202,26 @@ def test_rehashed_forgery_is_detected_only_with_the_head(ledger, head, verdict):
         assert words in output
 
 
-def test_a_head_with_the_wrong_number_is_refused(ledger, head, verdict):
+def test_audit_log_verifier_rejects_a_head_hash_with_the_wrong_entry_number(ledger, head, verdict):
     seq, digest = head.split(":")
     assert verdict(ledger, "--head", f"{int(seq) - 1}:{digest}")[0] == 1
     assert verdict(ledger, "--head", f"{int(seq) + 1}:{digest}")[0] == 1
 
 
-def test_empty_file_fails_verification(verdict):
+def test_empty_audit_log_file_fails_verification(verdict):
     code, output = verdict([])
     assert code == 1
     assert "空的" in output
 
 
-def test_invalid_arguments_or_a_missing_file_exit_with_code_2(ledger, verdict, tmp_path):
+def test_audit_log_verifier_exits_with_code_2_for_bad_arguments_or_a_missing_file(ledger, verdict, tmp_path):
     for arguments in (("--head", "abc"), ("--head",), ("--tail", "x"), ("one", "more")):
         code, output = verdict(ledger, *arguments)
         assert (code, "用法" in output or "链头应是" in output) == (2, True), arguments
     assert verify(tmp_path / "none.jsonl")[0] == 2
 
 
-def test_a_thousand_random_single_byte_changes_are_all_detected(ledger, tmp_path):
+def test_audit_log_verifier_detects_each_of_a_thousand_random_byte_changes(ledger, tmp_path):
     """One octet changed, removed, added or doubled anywhere in the first ten entries."""
     target, whole = tmp_path / "log.jsonl", b"".join(ledger[:10])
     target.write_bytes(whole)

@@ -75,7 +75,7 @@ def turn_clock_back():
 
 
 @pytest.mark.parametrize("happens", [replace, expire, turn_clock_back])
-def test_a_void_slip_sets_no_password(in_db, visitor, slip, happens):
+def test_invalid_activation_slip_cannot_be_used_to_set_a_password(in_db, visitor, slip, happens):
     opened = visitor()
     opened.fill_in("/activate", code=slip)
     in_db(happens)
@@ -88,7 +88,7 @@ def test_a_disabled_account_cannot_be_activated(in_db, visitor, slip):
     assert activate(visitor(), slip).status == 422
 
 
-def test_bulk_slips_need_permission_for_every_account_and_are_sorted_by_unit(visitor):
+def test_printing_slips_in_bulk_requires_permission_for_every_account(visitor):
     visitor("axi").post("/accounts/slips", chosen=["15", "5"], status=403)
     assert re.search("麦小苗.*区文杰", visitor("axi").post("/accounts/slips", chosen=[11, 15]).words)
 

@@ -52,7 +52,7 @@ def test_login_defaults_to_the_name_in_pinyin(visitor):
     assert "没有所属单位" in refusal
 
 
-def test_account_edit_logs_its_changes_and_does_not_overwrite_a_transfer(in_db, visitor):
+def test_stale_account_form_does_not_overwrite_a_transfer(in_db, visitor):
     admin = visitor("axi")
     stale = admin.open("/accounts/14/edit")
     in_db(lambda: transfer(member("何炳坤"), "东二"))
@@ -83,7 +83,7 @@ def test_manually_created_account_is_linked_to_its_member(in_db, visitor):
     assert "已有账号 mei。" in admin.submit(page, "/accounts/new", **outsider, status=422)
 
 
-def test_new_account_copies_branch_and_phone_from_the_member_unless_the_phone_is_taken(context):
+def test_new_account_gets_the_phone_of_its_member_unless_the_number_is_in_use(context):
     for name, phone, expected in (("莫一", "13900000001", "13900000001"), ("莫二", "13800001012", None)):
         holder = enrol(name, birth="", phone=phone)
         assert member_of_account(name, unit("樵西村"), "1960-01") is holder
@@ -102,7 +102,7 @@ def test_account_at_a_group_is_matched_only_to_a_member_of_that_group(context):
     assert member_of_account("莫一", group, None) is holder
 
 
-def test_account_can_be_linked_later_and_is_blocked_if_its_member_is_withdrawn(visitor, in_db):
+def test_linked_account_is_blocked_if_the_affiliation_of_its_member_is_withdrawn(visitor, in_db):
     admin, key = visitor("axi"), in_db(lambda: member("郭美玲").id)
     path = admin.fill_in("/accounts/new", **MEI | {"name": "郭美令"}).location
     admin.fill_in(f"{path}/edit", name="郭美玲")
@@ -115,14 +115,14 @@ def test_account_can_be_linked_later_and_is_blocked_if_its_member_is_withdrawn(v
     assert "不能再登录" not in admin.open(path)
 
 
-def test_birth_month_chooses_between_members_with_the_same_name(visitor, in_db):
+def test_account_form_asks_for_the_birth_month_if_two_members_have_the_same_name(visitor, in_db):
     admin, key = visitor("axi"), in_db(lambda: enrol("郭美玲", short="东一", birth="1931-01").id)
     assert "有 2 个叫郭美玲的党员，请填出生年月。" in admin.fill_in("/accounts/new", **MEI, status=422)
     admin.fill_in("/accounts/new", **MEI, birth_month="1931-01")
     assert in_db(lambda: account("mei").member_id) == key
 
 
-def test_disabling_ends_the_session_at_the_next_request(visitor):
+def test_disabling_an_account_ends_its_session_at_the_next_request(visitor):
     hebo, admin = visitor("hebo"), visitor("axi")
     hebo.open("/me")
     stale = admin.open("/accounts/14/state")
@@ -141,7 +141,7 @@ def test_disabling_ends_the_session_at_the_next_request(visitor):
     hebo.open("/me", status=303)
 
 
-def test_the_list_is_searched_and_filtered_by_state(visitor, in_db):
+def test_account_list_can_be_searched_and_filtered_by_state(visitor, in_db):
     with in_db:
         for login, is_guest in (("new", False), ("expired", False), ("guest", True), ("off", False)):
             open_account(login, "莫新", unit=None, is_guest=is_guest, by=None, at=now())
@@ -161,7 +161,7 @@ def test_the_list_is_searched_and_filtered_by_state(visitor, in_db):
     assert "用评委条评分" in admin.post("/accounts/slips?state=guest", everything="y")
 
 
-def test_search_finds_accounts_only_for_the_administrator(visitor):
+def test_only_the_administrator_sees_accounts_in_search_results(visitor):
     assert "账号 hebo" in visitor("axi").open("/find?words=何炳坤")
     assert "账号 hebo" not in visitor("feng").open("/find?words=何炳坤")
     assert "沈审之" in visitor("axi").open("/find?words=ashen")

@@ -60,7 +60,7 @@ def test_role_holder_without_lasting_access_does_not_count_as_a_successor(contex
     assert_refused("请先授权接任的人", end_role, "ashen")
 
 
-def test_village_grant_does_not_fill_an_essential_town_role(context):
+def test_town_role_stays_vacant_if_it_is_granted_only_for_a_village(context):
     end_role("ji")
     give("ji", Role.VERIFIER, "樵东村")
     assert_refused("全镇", end_role, "wu")
@@ -68,7 +68,7 @@ def test_village_grant_does_not_fill_an_essential_town_role(context):
     assert vacancies() == [Role.VERIFIER]
 
 
-def test_recorded_death_blocks_sign_in_and_calendar_feeds_until_it_is_withdrawn(visitor, in_db):
+def test_account_is_blocked_while_its_member_is_recorded_as_dead(visitor, in_db):
     wen = visitor("wen")
     wen.fill_in("/calendar/feeds", kind="town")
     feed = re.search(r"/feeds/[^\s\"]+\.ics", wen.open("/calendar/feeds").html).group(0)
@@ -82,7 +82,7 @@ def test_recorded_death_blocks_sign_in_and_calendar_feeds_until_it_is_withdrawn(
     visitor().open(feed)
 
 
-def test_vacant_essential_role_is_reported_and_filled_by_the_admin_slip_command(app, visitor, in_db):
+def test_vacant_essential_role_can_be_filled_from_the_command_line(app, visitor, in_db):
     in_db(lambda: end_without_successor("aan"))
     assert "没有在职的安全管理员能登录" in visitor("axi").open("/")
     run = app.test_cli_runner().invoke

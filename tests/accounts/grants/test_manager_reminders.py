@@ -3,7 +3,7 @@
 from tests.accounts.access import end_role
 
 
-def test_missing_holidays_appear_on_the_clerks_desk_only_if_there_is_no_manager(lin, visitor, in_db, monkeypatch):
+def test_clerk_is_reminded_to_enter_holidays_only_if_there_is_no_manager(lin, visitor, in_db, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.desk.missing_festivals", lambda _year: ["国庆节"])
     clerk = visitor("zhou")
     assert "放假安排未录" in lin.open("/")

@@ -78,7 +78,7 @@ def test_a_role_that_differs_from_the_register_is_reported_with_the_reason(conte
     assert {key: why for key, why in found_differences().items() if key not in old_differences} == expected
 
 
-def test_acting_secretary_is_not_reported_until_another_is_elected(context):
+def test_role_of_an_acting_secretary_is_not_questioned_until_a_successor_is_elected(context):
     """Of a branch whose 书记 died; as soon as somebody is elected, the register has another."""
     enter_today("wen", FactKind.DIED)
     give("hebo", Role.SECRETARY, "东一")
@@ -159,7 +159,7 @@ def test_accepted_role_difference_is_shown_on_the_review_page_but_on_no_desk(vis
     assert "工作未交接" not in lin.open("/")
 
 
-def test_review_can_accept_that_a_secretary_needs_no_account(visitor, in_db):
+def test_secretary_can_be_marked_as_needing_no_account(visitor, in_db):
     in_db(lambda: made_head("罗耀祥"))
     security, line = visitor("aan"), "书记罗耀祥还不能登录"
     assert line in security.open("/")
@@ -172,7 +172,7 @@ def test_review_can_accept_that_a_secretary_needs_no_account(visitor, in_db):
     assert "罗耀祥，书记" not in security.open(ACCEPTED)
 
 
-def test_heads_without_account_omits_former_and_dead_secretaries(context):
+def test_former_and_dead_secretaries_are_not_listed_as_lacking_an_account(context):
     post = made_head("罗耀祥", days_ago=9)
     for days, expected in ((-1, []), (0, [post])):
         post.until = soon(days)

@@ -133,7 +133,7 @@ def test_grant_review_lists_every_current_grant_and_is_logged(visitor, in_db):
     assert in_db(lambda: one(Entry, act="grant.reviewed").facts) == {"count": 15}
 
 
-def test_merger_moves_accounts_and_member_roles_and_ends_delegations(context):
+def test_merging_units_moves_their_accounts_and_ends_delegated_roles(context):
     old, new = unit("东一"), unit("东二")
     assert "还有 3 个账号属于这里" in AccountsOnUnits().why_not_end(old, today())
     for grant in open_grants(Grant.unit_id == old.id, Grant.role != Role.MEMBER):
@@ -145,14 +145,14 @@ def test_merger_moves_accounts_and_member_roles_and_ends_delegations(context):
     assert (account("hebo").unit_id, account("hebo").version) == (new.id, 2)
 
 
-def test_grant_blocks_ending_a_unit_only_if_it_runs_past_the_end_date(context):
+def test_unit_cannot_be_ended_while_a_role_is_granted_beyond_its_end_date(context):
     old = branch("西二")
     give("ji", Role.RECORDER, "西二", until=today() + timedelta(days=1))
     assert "0 个账号属于这里、1 项授权" in AccountsOnUnits().why_not_end(old, today())
     assert AccountsOnUnits().why_not_end(old, today() + timedelta(days=1)) is None
 
 
-def test_may_hold_allows_a_renewed_grant_but_not_a_grant_at_an_ended_unit(context):
+def test_role_may_be_held_despite_a_renewal_but_not_at_a_dissolved_unit(context):
     grant = give("ji", Role.RECORDER, "东二", until=today())
     give("ji", Role.RECORDER, "东二", since=today() + timedelta(days=1))
     assert may_hold(grant)
@@ -171,7 +171,7 @@ def test_expiring_grant_is_listed_until_a_valid_renewal_exists(context):
     assert expiring_grants(today(), soon) == []
 
 
-def test_village_looks_after_a_branch_that_has_no_active_staff(person):
+def test_village_secretary_is_responsible_for_branches_without_active_staff(person):
     looked_after = select(Unit.short_name).where(Unit.id.in_(units_looked_after(person("wen"), today())))
     assert set(db.session.scalars(looked_after)) == {"樵东村", "东二"}
     for happens in (

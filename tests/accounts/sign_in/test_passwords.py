@@ -13,7 +13,7 @@ def test_password_of_ten_characters_needs_no_mix_of_character_classes(context):
     assert "至少 10 位" in why_not("桑园围的水车转呀转")
 
 
-def test_password_based_on_a_common_word_or_a_town_or_user_name_is_refused(context):
+def test_password_is_refused_if_based_on_a_common_word_or_a_known_name(context):
     for password in (
         "1234567890",
         "Xiqiao@2026",

@@ -14,7 +14,7 @@ def session_seen(at: datetime) -> Session:
     return Session(began_at=at, seen_at=at, expires_at=at + timedelta(hours=12), idle_seconds=1800)
 
 
-def test_sign_in_throttle_looks_back_15_minutes_per_login_and_an_hour_per_address(app, person):
+def test_failed_sign_ins_count_for_15_minutes_per_login_and_an_hour_per_ip_address(app, person):
     feng, at = person("feng"), now()
     for minutes, count, login, address, expected in [
         (-480, 100, "feng", "10.0.0.1", False),
@@ -32,7 +32,7 @@ def test_sign_in_throttle_looks_back_15_minutes_per_login_and_an_hour_per_addres
         db.session.rollback()
 
 
-def test_account_lock_expires_and_a_far_future_lock_is_ignored(person):
+def test_account_is_not_locked_if_the_lock_has_expired_or_ends_too_far_ahead(person):
     feng, at = person("feng"), now()
     feng.locked_until = at + AHEAD
     assert not is_locked(feng, at)
@@ -40,7 +40,7 @@ def test_account_lock_expires_and_a_far_future_lock_is_ignored(person):
     assert (is_locked(feng, at), is_locked(feng, feng.locked_until)) == (True, False)
 
 
-def test_session_last_seen_in_the_future_is_invalid():
+def test_session_is_invalid_if_its_last_activity_is_dated_in_the_future():
     at = now()
     assert session_seen(at + timedelta(seconds=30)).is_open(at)  # clocks are corrected by seconds all the time
     assert not session_seen(at + AHEAD).is_open(at)

@@ -20,7 +20,7 @@ def slip_from(login):
 
 
 @pytest.mark.parametrize("change", CHANGES)
-def test_branch_slip_becomes_invalid_when_its_issuer_loses_the_permission(visitor, in_db, change):
+def test_activation_slip_becomes_invalid_when_its_issuer_loses_the_permission(visitor, in_db, change):
     code = in_db(lambda: slip_from("feng"))
     halfway = visitor()
     halfway.fill_in("/activate", code=code)

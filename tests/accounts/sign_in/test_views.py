@@ -154,7 +154,7 @@ def test_sign_in_dialog_works_on_a_known_device_without_a_session_cookie(app, vi
     person.open("/me")
 
 
-def test_expired_session_opens_the_dialog_for_autosave_but_not_for_polling(in_db, visitor):
+def test_autosave_opens_the_sign_in_dialog_after_a_timeout_but_polling_does_not(in_db, visitor):
     person = visitor("feng")
     with in_db:
         one(Session).expires_at = now()

@@ -190,7 +190,7 @@ def test_outgoing_secretary_keeps_roles_in_other_units_by_default(context):
     assert keys_proposed_to_stay(leaver, parts_of(leaver), post) == set()
 
 
-def test_hand_back_proposes_only_the_work_that_was_taken_over(context):
+def test_reverse_handover_proposes_only_the_work_that_was_taken_over(context):
     def staying(post=None):
         return keys_proposed_to_stay(leaver_of("gu"), parts_of(leaver_of("gu")), post)
 
@@ -323,7 +323,7 @@ def test_handover_form_lists_all_work_that_the_user_may_hand_over(visitor, in_db
     assert lin.open(f"/members/{key}/handover").words == first_page.words
 
 
-def test_handover_moves_or_ends_all_work_and_withdrawal_restores_it(visitor, in_db):
+def test_withdrawing_a_handover_restores_all_work_that_it_moved_or_ended(visitor, in_db):
     in_db(work_of_every_kind)
     path, lin, aan = FENG, visitor("lin"), visitor("aan")
     first_page, heir = lin.open(path), in_db(lambda: str(account("hebo").id))
@@ -359,7 +359,7 @@ def test_handover_replaces_the_phone_of_an_event_only_if_it_belongs_to_the_leave
     assert (told["old"], told["new"]) == ("冯月好", "麦小苗")
 
 
-def test_handover_grants_a_role_at_once_despite_a_delegated_or_future_grant(context):
+def test_handover_gives_a_role_at_once_even_if_the_successor_has_a_delegated_or_future_one(context):
     give("zhou", Role.VERIFIER, "西樵镇", since=soon(30))
     lend(to="zhou", by="wu")
     handed_over("wu", "zhou")
@@ -447,7 +447,7 @@ def test_handover_cannot_be_confirmed_if_its_role_has_ended_meanwhile(visitor, i
     assert "冯月好的交接" not in aan.open("/")
 
 
-def test_desk_prompts_to_reassign_a_task_whose_owner_died(visitor, in_db):
+def test_desk_asks_the_clerk_to_reassign_a_task_whose_owner_died(visitor, in_db):
     """The owner had no account, and nobody sent a 交接."""
     path = in_db(lambda: f"/tasks/{task_given('东一', owner='潘秀珍', due=today()).id}/owner")
     feng = visitor("feng")

@@ -18,7 +18,7 @@ def test_successor_of_the_panel_chair_becomes_chair(context):
     assert (heir.is_chair, heir.background) == (True, "党代表")
 
 
-def test_judge_seat_is_ended_not_handed_over_once_scoring_has_begun(context):
+def test_handover_during_scoring_removes_the_judge_without_adding_the_successor(context):
     round_, stations = scoring()
     submitted(round_, stations[0], JUDGES[1])
     db.session.commit()

@@ -80,7 +80,7 @@ def test_withdrawing_an_election_redirects_to_its_completed_handover(visitor, in
         assert withdraw_with_post(post, account("lin")) == "", "it is back already"
 
 
-def test_withdrawing_a_post_keeps_unrelated_handovers(context):
+def test_withdrawing_an_appointment_does_not_withdraw_unrelated_handovers(context):
     post = secretary("何炳坤")
     of_clerk, of_secretary = sent_for("feng", "hebo"), sent_for("wen", "hebo", post.since - timedelta(days=1))
     withdraw_with_post(post, account("lin"))

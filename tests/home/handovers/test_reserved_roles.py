@@ -52,7 +52,7 @@ CHANGES = {
 
 
 @pytest.mark.parametrize("change", CHANGES)
-def test_confirmation_by_a_manager_is_checked_again_on_the_handover_date(context, change):
+def test_handover_confirmed_by_a_manager_is_checked_again_when_it_takes_effect(context, change):
     handover = sent_for("feng", "mai", soon(7))
     confirm_handover(handover, by=person("lin"), at=now())
     CHANGES[change]()
@@ -66,7 +66,7 @@ def test_confirmation_by_a_manager_is_checked_again_on_the_handover_date(context
 
 
 @pytest.mark.parametrize("has_new_password", [False, True])
-def test_handover_of_a_reserved_role_voids_a_password_set_with_a_slip_from_a_manager(context, has_new_password):
+def test_handover_of_a_reserved_role_voids_a_password_if_a_manager_issued_its_slip(context, has_new_password):
     activate_with_slip("mai")
     handover = sent_for("gu", "mai")
     assert "麦小苗的激活条" in warnings_of(handover)[0]
@@ -95,7 +95,7 @@ def test_admin_account_reminder_appears_only_in_handovers_of_office_staff(lin, i
     assert reminder in lin.open(f"/handovers/{in_db(lambda: sent_for('lin', 'zhou').id)}")
 
 
-def test_office_user_can_choose_a_successor_from_any_unit_but_cannot_confirm(lin, in_db):
+def test_office_user_can_hand_over_to_someone_in_any_unit_but_cannot_confirm_it(lin, in_db):
     with in_db:
         own_id, clerk_id, successor_id = (account(login).id for login in ("lin", "jie", "hebo"))
     assert "何炳坤" not in lin.open(f"/accounts/{clerk_id}/handover")

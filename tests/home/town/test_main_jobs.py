@@ -20,7 +20,7 @@ from xiqiao.meetings.models import MeetingState
 from xiqiao.organisation.mergers import end_unit
 
 
-def test_town_desk_and_overview_start_with_the_cards_of_the_main_jobs(visitor, in_db):
+def test_office_desk_and_town_overview_show_the_three_summary_cards_first(visitor, in_db):
     office = visitor("lin")
     assert re.search(r"星级评定 0 / \d+ 个站有星级", office.open("/").words)
     with in_db:
@@ -35,7 +35,7 @@ def test_town_desk_and_overview_start_with_the_cards_of_the_main_jobs(visitor, i
         assert "个站有星级" not in visitor(login).open("/"), login
 
 
-def test_branch_is_complete_when_it_and_its_groups_held_all_due_meetings(context):
+def test_branch_counts_as_complete_only_if_its_groups_also_held_their_due_meetings(context):
     bare()
     enable("东一", "东二", "西一")
     for name in ("东一", "东二"):
@@ -49,7 +49,7 @@ def test_branch_is_complete_when_it_and_its_groups_held_all_due_meetings(context
     assert (march.complete, dict(march.lacking)["支部党员大会"]) == (0, 3), "the quarter ends with it"
 
 
-def test_meetings_card_shows_last_month_until_the_10th_or_the_party_day(context):
+def test_meetings_card_shows_last_month_until_both_the_10th_and_the_party_day_have_passed(context):
     bare()
     enable("东二")
     month = month_of(today()).after
@@ -62,7 +62,7 @@ def test_meetings_card_shows_last_month_until_the_10th_or_the_party_day(context)
     assert [month_shown(number) for number in (11, 20, 21)] == [month.before, month.before, month]
 
 
-def test_duties_link_redirects_with_its_year_and_quarter_preserved(visitor):
+def test_redirect_of_the_meeting_duties_page_keeps_the_year_and_quarter(visitor):
     office = visitor("lin")
     assert office.open("/duties?year=2026&quarter=3", 303).location == "/duties/1?year=2026&quarter=3"
 

@@ -25,7 +25,7 @@ def test_row_with_only_a_name_does_not_become_the_parent_of_later_units():
     assert unit("大湾村").parent_id == unit("坪上村").parent_id == unit("岩门村").parent_id
 
 
-def test_row_with_only_a_name_can_be_left_out_and_included_again():
+def test_imported_unit_row_with_only_a_name_can_be_excluded_and_included_again():
     batch = taken_in(
         book([["党组织名称", "成立日期"], ["各村党组织", None], ["大湾村党支部", "2021-3-1"]]), "单位.xlsx", "units"
     )

@@ -33,7 +33,7 @@ def test_import_asks_about_an_unknown_unit_together_with_other_missing_values(co
     assert [list(row.asks) for row in rows] == [["姓名？", "榕树头"], ["姓名？"], ["姓名？"]]
 
 
-def test_imported_name_keeps_its_remark_only_if_the_unit_has_a_namesake(context):
+def test_import_keeps_the_remark_on_a_name_only_for_namesakes_in_the_same_unit(context):
     people = ("陈明（大）", "东一"), ("陈明（小）", "东一"), ("陈明（退休）", "东二")
     rows = [Row("名单", 2, {"name": name, "unit": short}) for name, short in people]
     importers()["lecturers"].compare(rows, today(), today())

@@ -97,14 +97,14 @@ FORMS = """
 """
 
 
-def test_kind_form_and_short_name_are_derived_from_the_full_name():
+def test_full_name_of_a_unit_determines_its_kind_its_form_and_its_short_name():
     for name, above, facts in cases(FACTS):
         kind = kind_by_name(name, UNITS[above])
         short = short_name_of(name, kind, UNITS[above], FINDER)
         assert f"{kind.label} {form_by_names(kind, name).label} {short}" == facts, name
 
 
-def test_parent_is_the_only_unit_whose_name_is_a_prefix_of_the_full_name():
+def test_parent_of_an_imported_unit_is_found_by_the_prefix_of_its_full_name():
     for name, above in cases(PARENTS):
         assert unit_above(name, FINDER) is UNITS.get(above), name
 
@@ -114,18 +114,18 @@ def test_unit_kind_is_derived_from_its_type_and_its_parent():
         assert (likely_kind(word, name, UNITS[above]) or "") == (kind and UnitKind(kind)), (name, word)
 
 
-def test_unit_type_takes_precedence_over_the_name_when_deriving_the_form():
+def test_organisation_form_is_derived_from_the_unit_type_rather_than_the_name():
     for word, name, form in cases(FORMS):
         assert form_by_names(UnitKind.ENTERPRISE_BRANCH, word, name).label == form, name
 
 
-def test_is_same_unit_recognises_the_party_names_of_a_village():
+def test_village_is_recognised_by_the_names_of_its_party_organisation():
     same = ["新涌村党支部", "新涌党委", "新涌党总支"]
     others = ["新涌党支部", "新涌村联合党支部", "新河党委"]
     assert [name for name in same + others if is_same_unit("新涌村", name, FINDER)] == same
 
 
-def test_generic_town_short_name_is_not_stripped_from_unit_names():
+def test_unit_name_is_not_stripped_of_the_towns_short_name_if_that_is_generic():
     places = units()
     town = places["西樵镇"]
     town.short_name = "党委"

@@ -46,7 +46,7 @@ NEW = f"""
 """
 
 
-def test_nested_units_are_imported_with_first_terms_and_rolled_back(office):
+def test_import_of_nested_units_and_their_first_terms_can_be_rolled_back(office):
     db.session.execute(delete(Term).where(Term.unit_id.in_([unit("东二").id, unit("西一").id])))
     old_rows = stored_rows()
     batch = confirmed(previewed(NEW, take_in))
@@ -104,7 +104,7 @@ DERIVED = """
 """
 
 
-def test_import_derives_parents_and_forms_from_full_names():
+def test_unit_import_derives_the_parent_and_organisation_form_from_the_full_name():
     confirmed(previewed(DERIVED, take_in, unsaid=["asks"]))
     assert [unit(short).form.label for short in ("新湖陶瓷", "河一", "河二")] == ["联合党支部", "党支部", "联合党支部"]
     full_names = [one(Unit, parent_id=unit("西一").id, short_name=short).name for short in ("第一小组", "第二小组")]
@@ -172,7 +172,7 @@ CONTRADICTIONS = f"""
 """
 
 
-def test_contradicting_row_is_a_conflict_and_a_vaguer_row_changes_nothing():
+def test_unit_import_treats_a_contradicting_row_as_a_conflict_but_not_a_vaguer_one():
     for short in ("西二", "西三", "西四"):
         branch(short, founded_on=date(2012, 7, 15))
     previewed(CONTRADICTIONS, take_in)

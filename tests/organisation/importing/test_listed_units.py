@@ -67,7 +67,7 @@ def result(match):
     return match.unit.short_name if match.unit else match.question or match.why_not()
 
 
-def test_title_takes_precedence_over_sheet_and_file_name_when_finding_the_list_owner():
+def test_unit_of_an_imported_list_is_taken_from_its_title_before_its_sheet_or_file_name():
     finder = ListedUnits(UNITS.values())
     for titles, found in cases(OWNERS):
         assert result(finder.find_owner(row(titles), is_branch)) == found, titles
@@ -77,7 +77,7 @@ def test_title_takes_precedence_over_sheet_and_file_name_when_finding_the_list_o
     ]
 
 
-def test_unit_name_is_looked_up_within_the_village_of_the_title():
+def test_imported_unit_name_is_looked_up_in_the_village_named_in_the_list_title():
     finder = ListedUnits(UNITS.values())
     for title, word, found in cases(WORDS):
         assert result(finder.find_for_row(row(title), word)) == found, title

@@ -77,7 +77,7 @@ def test_new_units_get_parents_from_their_names_and_are_recognised_on_reimport(l
     assert "系统里都有了" in lin.open(uploaded(lin, content))
 
 
-def test_clerk_can_reparent_map_or_decline_a_proposed_unit(lin, in_db, new_units):
+def test_unit_proposed_by_an_import_can_be_reparented_replaced_or_declined(lin, in_db, new_units):
     path = uploaded(lin, roster_of("榕树党支部", "老祠堂党支部", "无名党支部", "河口党支部"))
     page = answered_page(lin, path, parent_0="岩门村", unit_1="东一", without_2="y", parent_3="东二")
     assert "不能按“东二”设立" in page
@@ -114,7 +114,7 @@ def test_user_can_enter_a_new_branch_for_a_roster_that_names_no_branch(lin, new_
     assert new_units() == ["岩门村党支部 村党组织 党支部 西樵镇"]
 
 
-def test_thirty_new_branches_are_created_with_one_answer(lin, new_units):
+def test_roster_import_creates_thirty_branches_after_a_single_question(lin, new_units):
     path = uploaded(
         lin, roster_of(*(f"{place}湖村第{number}党支部" for place in "青白红金银" for number in "一二三四五六"))
     )
@@ -172,7 +172,7 @@ def test_village_column_distinguishes_branches_with_the_same_name(lin, new_units
     assert new_units() == []
 
 
-def test_parent_column_creates_the_parents_as_written(lin, new_units):
+def test_roster_import_creates_the_parent_units_named_in_the_parent_column(lin, new_units):
     places = "中共西樵镇岩门村委员会/岩门村第一支部", "教育党总支/第一支部", "西樵镇党委/卫生院党支部"
     import_as_proposed(lin, roster_with("所属党总支", *places))
     assert set(new_units()) == {
@@ -196,7 +196,7 @@ def test_parent_column_is_used_if_the_village_cell_is_empty(lin, new_units):
     assert "系统里都有了" in lin.open(uploaded(lin, roster_of("岩门村第一党支部")))
 
 
-def test_clerk_can_map_the_village_column_and_answer_for_each_village(lin, in_db, new_units):
+def test_clerk_can_choose_the_village_column_of_a_roster_and_place_each_new_branch(lin, in_db, new_units):
     content = roster_with("片别", "岩门村/第一支部", "坪上村/第一支部", "大湾村/第一支部")
     path = uploaded(lin, content)
     assert "指明是哪一列" in lin.open(path)
@@ -278,7 +278,7 @@ def test_station_import_creates_no_unit_from_the_file_name(lin, in_db, new_units
     assert new_units() == []
 
 
-def test_declined_unit_stays_declined_until_it_is_unticked(lin, new_units):
+def test_unit_declined_in_an_import_stays_declined_until_the_box_is_unticked(lin, new_units):
     path = uploaded(lin, roster_of("榕树党支部", "无名党支部"))
     page = answered_page(lin, path, without_1="y")
     assert ("已选不设立" in page, "修改上级，或者" in page) == (True, False)

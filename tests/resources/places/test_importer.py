@@ -53,7 +53,7 @@ def test_import_adds_new_places_and_updates_known_ones(place):
     assert place("东一经济社党群服务站").capacity == 40
 
 
-def test_missing_or_ambiguous_kind_keeps_the_kind_of_a_known_place(place):
+def test_import_keeps_the_kind_of_a_known_place_if_the_cell_is_empty_or_ambiguous(place):
     confirmed(
         take_in(["东一会议室", "其他", "东一"], ["东二会议室", None, "东二"], ["东一之家", "党群服务中心", "东一"])
     )
@@ -74,7 +74,7 @@ def test_place_with_an_unknown_unit_or_kind_is_a_conflict(context):
     assert staged_rows(read_now(batch))[1].changed == {"所属单位": ["", unit("东一").name], "类别": ["", "会议室"]}
 
 
-def test_invalid_number_is_skipped_and_the_rest_of_the_row_is_read(context):
+def test_place_import_skips_an_invalid_number_but_reads_the_rest_of_the_row(context):
     (row,) = staged_rows(take_in([*NEW[:4], "0", None, "电话本上有"]))
     assert row.action is Action.NEW
     assert ["这一格没有读入" in finding.sentence for finding in row.row_findings] == [True, True]
@@ -142,7 +142,7 @@ def test_short_name_finds_a_place_only_within_its_unit(place):
     assert finder.find_similar("党群服务站（新）", station.unit) == [station]
 
 
-def test_audiences_in_ignores_a_lone_preposition(context):
+def test_lecturer_import_does_not_read_a_lone_preposition_as_an_audience(context):
     assert audiences_in("进 企业") == (["企业"], [])
 
 
@@ -185,7 +185,7 @@ def test_import_adds_new_lecturers_and_updates_known_ones(lecturer, person):
     assert lecturer("何炳坤").topics == old_topics
 
 
-def test_post_in_the_unit_cell_does_not_overwrite_a_known_introduction(context):
+def test_imported_job_title_does_not_overwrite_the_introduction_of_a_lecturer(context):
     batch = take_in_lecturers(LECTURERS, ["何炳坤", "东一党支部书记"])
     assert actions(batch) == [Action.SAME]
     batch = take_in_lecturers(LECTURERS, ["何炳坤", "东一党支部书记", None, "新课题"])
@@ -218,7 +218,7 @@ def test_two_lecturers_in_one_cell_are_two_people(context):
 
 
 @pytest.mark.parametrize("header", ["所属支部", "所在党支部"])
-def test_unit_column_of_places_accepts_branch_headers(place, header):
+def test_place_import_reads_a_branch_column_as_the_unit_column(place, header):
     rows = [["站点名称", "类型", header], ["东三服务站", "服务站", "东一"]]
     confirmed(taken_in(book(rows), "站点.xlsx", "places"))
     assert place("东三服务站").unit.short_name == "东一"

@@ -30,7 +30,7 @@ def order(route):
     return "".join(stop.title for stop in stops)
 
 
-def test_stops_are_inserted_and_moved(route, new_entries):
+def test_route_stops_can_be_inserted_and_reordered(route, new_entries):
     add_stop(route, Stop(name="丁"), after=0, by=None)
     assert order(route) == "丁甲乙丙"
     for up, expected in [(True, "甲丁乙丙"), (False, "甲乙丁丙")]:
@@ -57,7 +57,7 @@ def test_removing_a_stop_is_logged_and_its_id_is_not_reused(route):
     assert added.id > stop.id
 
 
-def test_stop_needs_a_name_or_a_place_and_updates_the_route_search_key(route, place):
+def test_editing_a_stop_updates_the_search_key_of_its_route(route, place):
     school, stop = place("西樵镇委党校"), route.stops[1]
     edit_stop(stop, {"name": "", "place": school}, drawn_from=1, by=None)
     assert "甲 西樵镇委党校 丙" in route.search_key

@@ -44,7 +44,7 @@ def route(name):
     return db.session.scalars(all_routes().where(Route.name == name)).unique().one_or_none()
 
 
-def test_route_is_imported_with_its_stops_in_order_and_rolled_back(context):
+def test_route_import_keeps_the_order_of_stops_and_can_be_rolled_back(context):
     batch = confirmed(take_in(*ROWS))
     line = route("东村半日线")
     assert (line.theme, line.description, line.teaching) == ("乡村振兴", "半日", "东一经济社党群服务站：教")
@@ -93,7 +93,7 @@ def test_distances_are_rounded_to_a_hundred_metres():
     assert read_distance("2.46公里") == 2500
 
 
-def test_stop_import_strips_only_the_list_number_and_duration_from_the_name():
+def test_imported_stop_name_loses_only_its_list_number_and_duration():
     assert [*map(read_stop_name, ("①官山书屋", "12.4宪法广场", "（40分钟）"))] == ["官山书屋", "12.4宪法广场", None]
     assert read_stop_name("2.官山书屋（40分钟）").remark == "表里是 官山书屋（40分钟），停留时间请补上"
 
