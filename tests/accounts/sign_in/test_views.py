@@ -25,7 +25,7 @@ from xiqiao.demo.township import PASSWORD
 NEW_PASSWORD = dict.fromkeys(("password", "repeated"), "kq7-zTn2-w")
 
 
-def test_an_account_signs_in_by_name_or_phone_however_it_is_spelt(visitor):
+def test_sign_in_accepts_a_phone_number_or_a_login_with_full_width_letters(visitor):
     for login in (" Ｆeng ", "13800001012"):
         assert sign_in(visitor(), login, next="//evil.example").location == "/", login
 

@@ -59,7 +59,7 @@ def test_new_round_cannot_begin_until_stations_and_enough_judges_are_selected(li
         assert (sorted(judge.letter for judge in loaded(1).judges), count_of(RubricDraft)) == (["A", "B", "C"], 0)
 
 
-def test_new_round_can_begin_once_unclear_criteria_are_confirmed_and_points_are_scaled(lin, in_db, ticks):
+def test_new_round_form_asks_about_unclear_criteria_and_a_total_below_100(lin, in_db, ticks):
     unclear = [2, "卫生", "安全卫生", "环境整洁", 20], [3, "卫生", "满意度", "随机访问5名群众。", 50]
     place = table_sent(lin, *TABLE[:3], *unclear)
     page = lin.open(place)
@@ -149,7 +149,7 @@ def test_prepared_round_can_begin_after_judges_and_stations_are_added(lin, ticks
     assert "还差 9 张" in lin.open(ROUND)
 
 
-def test_a_round_with_applications_begins_without_stations(lin, in_db, ticks):
+def test_round_needs_no_stations_to_open_for_applications(lin, in_db, ticks):
     lin.fill_in(table_sent(lin), applies="y", judges=ticks["judges"])
     assert in_db(lambda: (last_round().stage, last_round().is_short)) == (Stage.APPLYING, False)
 

@@ -108,7 +108,7 @@ def rows_of(*found):
     ]
 
 
-def test_year_plan_shows_a_series_in_one_row_without_its_rarely_used_days():
+def test_year_plan_omits_dates_of_a_series_on_which_few_units_meet():
     assert rows_of(
         single("跨年晚会", date(2026, 12, 31), jan(1), hours=("20:00", "00:30")),  # of the old year
         replace(series(jan(10), 31), is_provisional=True),

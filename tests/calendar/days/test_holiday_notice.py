@@ -156,6 +156,6 @@ def test_holiday_notice_parser_accepts_any_text_or_raises_a_readable_error(text)
     assert all(0 < len(name) <= 20 for _, name in found.values())
 
 
-def test_a_sentence_with_more_days_than_any_holiday_is_refused():
+def test_holiday_notice_with_too_many_dates_is_refused():
     with pytest.raises(ValueError, match="日子太多了"):
         read_notice("元旦：1月" + "1日、" * 2000 + "2日放假。", 2026)

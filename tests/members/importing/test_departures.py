@@ -12,7 +12,7 @@ NAMES = ["卞守义", "芮小川", "甄大川", "荀一山", "鄢立本", "蒯�
 
 
 @pytest.mark.both_engines
-def test_saving_a_departure_redirects_to_the_roster_preview_and_removes_its_link(lin, in_db):
+def test_roster_preview_stops_listing_a_member_once_the_departure_is_saved(lin, in_db):
     everybody = roster("|".join(f"{name} 岩门村党支部" for name in NAMES))
     bring(lin, everybody)
     marked = "|".join(f"{name} 岩门村党支部 已转出" for name in NAMES[1:-1])

@@ -62,7 +62,7 @@ def test_import_keeps_the_kind_of_a_known_place_if_the_cell_is_empty_or_ambiguou
     assert actions(batch) == [Action.SAME, Action.SAME, Action.UPDATE]
 
 
-def test_meaning_of_yes_in_the_access_column_depends_on_the_header():
+def test_place_import_reads_yes_as_booking_or_open_depending_on_the_header():
     assert [access_reader(header)("是") for header in ("是否预约", "是否开放")] == ["booking", "open"]
 
 
