@@ -32,6 +32,7 @@ from jinja2 import FileSystemBytecodeCache
 from sqlalchemy import Integer, create_engine, event, text
 from sqlalchemy.engine import URL, Engine, make_url
 from sqlalchemy.exc import DataError
+from sqlalchemy.util import LRUCache
 
 from tests import postgresql
 from tests.clock import START
@@ -119,8 +120,8 @@ def test_app(settings: Settings) -> Intranet:
         app = create_app(settings)
     app.testing = True
     with app.app_context():
-        # The engine remembers five hundred statements; all tests together send some thousand.
-        db.engine.update_execution_options(compiled_cache={})
+        # Twice the engine's own cache. Without a limit it would keep the tables of each migration that a test runs.
+        db.engine.update_execution_options(compiled_cache=LRUCache(1000))
         event.listen(db.engine, "before_cursor_execute", partial(note_writing, settings.instance))
         if settings.is_sqlite:
             event.listen(db.engine, "before_cursor_execute", refuse_what_postgresql_refuses)
