@@ -12,7 +12,7 @@ from pathlib import Path
 import psutil
 
 #: Bytes that one worker needs, with its browser and its share of PostgreSQL.
-WORKER_MEMORY = 1_500_000_000
+WORKER_MEMORY = 1_800_000_000
 #: More would gain little: each imports all tests, and all share the 100 connections of one PostgreSQL.
 MOST_WORKERS = 8
 #: Free bytes that `SHARED_MEMORY` needs to hold a run's files. Docker gives it 64 MB.

@@ -36,7 +36,7 @@ def host(monkeypatch, tmp_path):
         ("0::/", {"cpu.max": "50000 100000"}, 2),
         ("0::/", {"cpu.max": "200000 100000", "memory.max": 4 * GB}, 2),
         ("0::/", {"memory.max": GB}, 1),
-        ("0::/user/job", {"user/job/memory.max": "max", "user/memory.max": 6 * GB, "other/memory.max": GB}, 4),
+        ("0::/user/job", {"user/job/memory.max": "max", "user/memory.max": 6 * GB, "other/memory.max": GB}, 3),
         (V1, {"cpu/cpu.cfs_quota_us": -1, **V1_PERIOD, "memory/memory.limit_in_bytes": 2**63 - 4096}, 8),
         (V1, {"cpu/cpu.cfs_quota_us": 200_000, **V1_PERIOD}, 3),
         (V1, {"memory/memory.limit_in_bytes": 4 * GB}, 2),
