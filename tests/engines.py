@@ -120,7 +120,7 @@ def test_app(settings: Settings) -> Intranet:
         app = create_app(settings)
     app.testing = True
     with app.app_context():
-        # Twice the engine's own cache. Without a limit it would keep the tables of each migration that a test runs.
+        # Tests send more statements than the default cache holds. It needs a limit: each migration adds its tables.
         db.engine.update_execution_options(compiled_cache=LRUCache(1000))
         event.listen(db.engine, "before_cursor_execute", partial(note_writing, settings.instance))
         if settings.is_sqlite:

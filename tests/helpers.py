@@ -13,8 +13,8 @@ READ_AT_START = frozenset(sys.modules)
 LONG = ("tests/journeys/", "tests/soak/", "tests/test_launch.py")
 #: Signs that the tests of a file start other processes.
 STARTS_PROCESSES = re.compile(r"\b(subprocess|forked|killed_while|office_suite|programs_started)\b")
-#: Thresholds of the garbage collector. With Python's own it takes a twentieth of a run. Full collections must stay
-#: frequent: only they free the applications and migrations of finished tests, up to 30 MB each.
+#: Thresholds of the garbage collector. With Python's defaults, collecting takes a twentieth of a run. The last two
+#: stay low, because only a full collection frees the application of a finished test.
 SELDOM = (100_000, 1, 1)
 
 
