@@ -40,7 +40,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     """Settle what all processes of this run share, before any of them starts."""
     gc.set_threshold(*SELDOM)
-    if not (ROOT / "static" / HTMX).exists():  # the packages were installed without make
+    has_command = any((folder / "bin/xiqiao").exists() for folder in (Path(sys.prefix), ROOT))
+    if not (has_command and (ROOT / "static" / HTMX).exists()):  # the packages were installed without make
         subprocess.run([sys.executable, ROOT / "tools/set_up.py", "--front-end"], check=True)
     engines.scratch()
     programs.answer_here()

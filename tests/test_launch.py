@@ -112,6 +112,7 @@ def test_demo_database_is_refused_when_started_without_demo(new_instance, monkey
             start(app)
         assert refusal.value.message.endswith("\nmake run DEMO=0 HOST=127.0.0.1 XIQIAO_INSTANCE=$HOME/xiqiao-data")
     monkeypatch.setattr(sys, "prefix", str(new_instance))  # installed by pip, where there is no Makefile
+    monkeypatch.setattr("xiqiao.operations.command_lines.ROOT", new_instance)
     with pytest.raises(BadSettings, match=f"XIQIAO_INSTANCE={new_instance}-office xiqiao run --no-demo"):
         launcher.prepare_intranet(app)
 

@@ -2,7 +2,7 @@
 
     python tools/set_up.py               what `make run` needs
     python tools/set_up.py --dev         and what tests and checks need
-    python tools/set_up.py --front-end   only the front-end files, for packages that were installed with pip
+    python tools/set_up.py --front-end   only the front-end files and `bin/xiqiao`, if pip installed the packages
 
 Needs only Python >= 3.11 with `venv`; runs on Linux and Windows. A stamp in the environment, with the digest of the
 lock file and the version of Python, makes a second call fast. A broken environment is made anew. Packages come from
@@ -39,6 +39,8 @@ def main() -> None:
     if "--front-end" in sys.argv:
         for entry in vendor_entries():
             install_vendor_file(entry, sys.executable)
+        if os.name != "nt":  # xiqiao.cmd works only beside python.exe
+            _write_command(ROOT / "bin", Path(sys.executable))
         return
     try:
         install(ROOT / ("requirements-dev.txt" if "--dev" in sys.argv else "requirements.txt"))
@@ -146,12 +148,17 @@ def cause(said: str) -> str:
 
 def write_command() -> None:
     """Write the command `xiqiao` of this checkout, which works in any folder."""
+    _write_command(PYTHON.parent, PYTHON)
+
+
+def _write_command(folder: Path, executable: Path) -> None:
+    folder.mkdir(exist_ok=True)
     code = f"import sys; sys.path[0] = {str(ROOT)!a}; from xiqiao.cli import main; main(prog_name='xiqiao')"
     if os.name == "nt":
-        (PYTHON.parent / "xiqiao.cmd").write_text(f'@"%~dp0python.exe" -c "{code}" %*\n', "ascii")
+        (folder / "xiqiao.cmd").write_text(f'@"%~dp0python.exe" -c "{code}" %*\n', "ascii")
         return
-    command = PYTHON.parent / "xiqiao"
-    python = shlex.quote(str(PYTHON))
+    command = folder / "xiqiao"
+    python = shlex.quote(str(executable))
     lost = shlex.quote(
         f"系统的 Python 换了版本。请执行 Python has changed, run: make -C {shlex.quote(str(ROOT))} setup"
     )

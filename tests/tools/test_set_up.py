@@ -2,6 +2,7 @@
 
 import ast
 import os
+import shlex
 import subprocess
 import sys
 
@@ -90,10 +91,13 @@ def test_old_python_gets_an_error_message_in_both_languages():
     assert "from __future__" not in source
 
 
-def test_setup_with_the_front_end_option_creates_no_virtualenv(set_up, monkeypatch):
+def test_front_end_setup_writes_the_command_and_creates_no_virtualenv(set_up, monkeypatch, tmp_path):
+    (tmp_path / "vendor.lock").write_bytes((ROOT / "vendor.lock").read_bytes())
+    monkeypatch.setattr(set_up, "ROOT", tmp_path)
     monkeypatch.setattr(sys, "argv", ["set_up.py", "--front-end"])
     monkeypatch.setattr(
         set_up, "install_vendor_file", lambda entry, python: set_up.done.append((entry["name"], python))
     )
     set_up.main()
     assert set_up.done == [("htmx", sys.executable)]
+    assert f"exec {shlex.quote(sys.executable)} " in (tmp_path / "bin/xiqiao").read_text("utf-8")

@@ -30,8 +30,9 @@ def _direct_command_line(arguments: str, instance: Path) -> str:
     """Return a command line that does not use `WRAPPER_PATH`, which only root may run."""
     if os.name == "nt":  # its shells take no variable before a command
         return f'"{BUNDLE / "xiqiao.cmd"}" {arguments}' if BUNDLE else f"xiqiao {arguments}"
-    path = Path(sys.prefix) / "bin/xiqiao"
-    program = shlex.quote(str(path)) if path.exists() else "xiqiao"  # `pip install --user` puts it elsewhere
+    # A checkout that was set up without make has the command in its own folder. `pip install --user` has neither.
+    paths = (folder / "bin/xiqiao" for folder in (Path(sys.prefix), ROOT))
+    program = next((shlex.quote(str(path)) for path in paths if path.exists()), "xiqiao")
     return f"{_instance_variable(instance)}{program} {arguments}"
 
 

@@ -190,7 +190,16 @@ def test_suggested_command_includes_the_instance_folder_unless_it_is_the_default
     program, *_ = shlex.split(command_line("doctor", launcher.instance_folder({})))
     assert program.startswith("/"), "none is needed for the usual folder"
     monkeypatch.setattr("sys.prefix", str(tmp_path))  # as after `pip install --user`
+    monkeypatch.setattr(command_lines, "ROOT", tmp_path)
     assert command_line("doctor", folder) == f"XIQIAO_INSTANCE='{folder}' xiqiao doctor"
+
+
+def test_suggested_command_is_the_one_in_the_checkout_if_the_environment_has_none(tmp_path, monkeypatch):
+    monkeypatch.setattr("sys.prefix", str(tmp_path / "environment"))
+    monkeypatch.setattr(command_lines, "ROOT", tmp_path)
+    (tmp_path / "bin").mkdir()
+    (tmp_path / "bin/xiqiao").touch()
+    assert shlex.split(command_line("doctor", launcher.instance_folder({}))) == [f"{tmp_path}/bin/xiqiao", "doctor"]
 
 
 def test_start_up_waits_for_the_database_until_a_timeout(context, settings, monkeypatch, capsys):
