@@ -107,6 +107,7 @@ def test_demo_database_is_refused_when_started_without_demo(new_instance, monkey
         connection.execute("UPDATE installation SET demo = 1")
     monkeypatch.setenv("DEMO", "0")
     app = create_app()
+    monkeypatch.setattr(sys, "prefix", str(ROOT / ".venv"))  # set up by make, however the tests were started
     for start in (launcher.prepare_intranet, launcher.prepare_outward):
         with pytest.raises(BadSettings, match=f"(?s){new_instance} 里是演示数据.*holds the demonstration") as refusal:
             start(app)
