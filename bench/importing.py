@@ -162,6 +162,13 @@ def confirmed(office: Browser, content: bytes, others: Others) -> tuple[str, dic
     return batch, steps
 
 
+def import_roster(office: Browser, content: bytes) -> None:
+    """Upload a roster, wait for its preview, and confirm it."""
+    batch = done(office.upload("/imports/members/new", content, "名册.xlsx", day="2026-1-1")).headers["location"]
+    wait_for(office, batch)
+    done(office.post(f"{batch}/confirm"))
+
+
 def wait_for(office: Browser, batch: str) -> None:
     """Wait until the worker has read the list."""
     while 'id="progress"' in office.get(batch).text:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import random
 import threading
 import time
 from contextlib import AbstractContextManager, nullcontext
@@ -24,6 +25,8 @@ from xiqiao.core.db import db
 
 #: How often each of them marks each indicator of the sheet.
 TIMES = 2
+#: Shortest and longest time between two marks of a real judge.
+PAUSE_SECONDS = (2, 3)
 
 
 @dataclass(frozen=True)
@@ -53,17 +56,29 @@ class Saving:
 
 
 def saving_at_once(
-    server: Server, judges: int = CROWD, meanwhile: AbstractContextManager[None] | None = None
+    server: Server,
+    judges: int = CROWD,
+    meanwhile: AbstractContextManager[None] | None = None,
+    *,
+    is_paced: bool = False,
 ) -> Saving:
-    """Measure saving while each judge saves mark after mark without a pause, and `meanwhile` is entered."""
+    """Measure saving while each judge saves mark after mark, and `meanwhile` is entered.
+
+    Paced judges pause before each mark, and give it once. They are the last of the crowd, so that one installation
+    has empty sheets for a run of each kind.
+    """
     posts, before = crowd(server.settings)
-    posts = dict(islice(posts.items(), judges))
+    posts = dict(islice(sorted(posts.items(), reverse=is_paced), judges))
+    repeats = 1 if is_paced else TIMES
     browsers = {login: Browser(server.port, login) for login in posts}
     times: dict[str, list[float]] = {login: [] for login in posts}
 
     def save(login: str) -> None:
-        for number in range(1, TIMES + 1):
+        chance = random.Random(login)
+        for number in range(1, repeats + 1):
             for post in posts[login]:
+                if is_paced:
+                    time.sleep(chance.uniform(*PAUSE_SECONDS))
                 begun = time.monotonic()
                 answer = browsers[login].post(
                     post.path, entry=str(number), reason="现场看到", drawn_from=str(number), token=post.token
@@ -81,7 +96,7 @@ def saving_at_once(
     elapsed, taken = time.monotonic() - begun, sorted(each for own in times.values() for each in own)
     first = sorted(own[0] for own in times.values() if own)
     count, after = len(taken), crowd(server.settings)[1]
-    wanted = sum(len(own) for own in posts.values()) * TIMES
+    wanted = sum(len(own) for own in posts.values()) * repeats
     return Saving(
         len(posts),
         count / elapsed,

@@ -1,28 +1,30 @@
 """`make run` in a new folder and once more: seconds until it answers, and the memory of all its processes.
 
-`python -m bench.starting` measures this alone.
+`python -m bench.starting` measures this alone; XIQIAO_PROCESSES=2 measures it with two web processes.
 """
 
 from __future__ import annotations
 
 import os
 import random
+import re
 import subprocess
 import sys
 import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from html import unescape
 from http.client import HTTPConnection
 from itertools import cycle, islice
 from typing import Any
-from urllib.parse import urlencode
+from urllib.parse import quote, urlencode
 
 import psutil
 
 from bench import report
 from bench.client import Answer, Browser
-from bench.importing import done, wait_for, workbook
+from bench.importing import import_roster, workbook
 from bench.report import ASKED, Start
 from bench.rows import ROWS
 from bench.serving import free_port
@@ -32,6 +34,8 @@ from xiqiao.demo.random_township import invent_member
 #: A member of the demo, spelt 温家兴 there, and his branch.
 MISSPELT_NAME = "温佳兴"
 BRANCH = "东一"
+#: The head of the office, a clerk, a judge, a member and the system administrator.
+CRAWLERS = ("lin", "feng", "gu", "hebo", "axi")
 
 
 def starts() -> list[Start]:
@@ -52,11 +56,21 @@ def measured(folder: str) -> Start:
         seconds, cpu = time.monotonic() - begun, cpu_of(launcher.pid)
         until_at_rest(launcher.pid)
         at_rest = memory(launcher.pid)
-        for server in family(launcher.pid)[1:]:
-            if any(each.laddr.port == port for each in server.net_connections("tcp")):
-                _use(server, port)
+        servers = _servers(launcher.pid, port)
+        for server in servers:
+            _use(server, port)
         until_at_rest(launcher.pid)
-        return Start(seconds, cpu, at_rest, memory(launcher.pid))
+        in_use = memory(launcher.pid)
+        for server in servers:
+            _open_every_kind(server, port)
+        return Start(seconds, cpu, at_rest, in_use, memory(launcher.pid))
+
+
+def _servers(pid: int, port: int) -> list[psutil.Process]:
+    """Return the processes that serve pages: the launcher's forks, or the launcher itself if it has none."""
+    launcher, *children = family(pid)
+    forks = [child for child in children if any(line.laddr.port == port for line in child.net_connections("tcp"))]
+    return forks or [launcher]
 
 
 class _PinnedBrowser(Browser):
@@ -87,9 +101,23 @@ def _use(server: psutil.Process, port: int) -> None:
         raise RuntimeError(f"{MISSPELT_NAME} was not found by its sound")
     chance = random.Random(server.pid)
     roster = workbook([(invent_member(chance, set(), today()), BRANCH) for _ in range(3)])
-    batch = done(office.upload("/imports/members/new", roster, "名册.xlsx", day="2026-1-1")).headers["location"]
-    wait_for(office, batch)
-    done(office.post(f"{batch}/confirm"))
+    import_roster(office, roster)
+
+
+def _open_every_kind(server: psutil.Process, port: int) -> None:
+    """Let one process serve each kind of page and download that links lead to. Ids and codes make no new kind."""
+    kinds = set()
+    for login in CRAWLERS:
+        browser = _PinnedBrowser(port, login, server)
+        waiting = ["/"]
+        while waiting:
+            answer = browser.get(waiting.pop(0))
+            is_page = answer.headers.get("content-type", "").startswith("text/html")
+            for link in re.findall(r'<a [^>]*href="(/[^"#]*)', answer.text if is_page else ""):
+                kind = login, re.sub(r"[^/]*\d[^/]*", "", link.partition("?")[0])
+                if kind not in kinds:
+                    kinds.add(kind)
+                    waiting.append(quote(unescape(link), safe="/?&=%+"))
 
 
 def until_at_rest(pid: int) -> None:

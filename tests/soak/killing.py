@@ -31,9 +31,9 @@ class Writer:
         self.browser.connection.close()
 
 
-def kill_while_writing(settings, writers):
+def kill_while_writing(settings, writers, processes=0):
     """Start the server, let everybody write, and kill it at a random moment after the first answer."""
-    server = Server(settings)
+    server = Server(settings, processes=processes)
     threads = [threading.Thread(target=writer.write_until_killed) for writer in writers]
     former_answers = sum(writer.answers for writer in writers)
     try:

@@ -7,8 +7,11 @@ import random
 from sqlalchemy import select
 
 from bench.client import new_key
+from bench.rounds import bring_in_judges, fill_crowd, open_places
+from bench.saving import crowd
 from tests.log import log_entries
 from tests.soak.killing import Writer, kill_while_writing
+from xiqiao.appraisal.sheets.models import Mark
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.db import db
 from xiqiao.home.suggestions.actions import Suggestion
@@ -44,4 +47,35 @@ def test_acknowledged_writes_survive_a_killed_server(in_db, settings, amount):
         assert sorted(stored) == sorted(accepted)
         logged_ids = [entry.ref_id for entry in log_entries("suggestion.made")]
         assert sorted(logged_ids) == sorted(db.session.scalars(select(Suggestion.id)))
+        assert first_fault() is None
+
+
+class Scorer(Writer):
+    """Judge who marks one line again and again, each time with a reason of its own."""
+
+    def __init__(self, login, post):
+        super().__init__(login)
+        self.post = post
+        self.confirmed_reasons = []
+
+    def write(self):
+        reason = f"{self.login} {self.post.path} 第 {self.answers} 次查看"
+        version = str(self.answers + 1)
+        answer = self.browser.post(self.post.path, entry="1", reason=reason, drawn_from=version, token=self.post.token)
+        assert answer.status == 200
+        self.confirmed_reasons.append(reason)
+        self.answers += 1
+
+
+def test_confirmed_marks_survive_a_kill_of_the_single_process(in_db, settings, amount):
+    in_db(lambda: fill_crowd(bring_in_judges(), open_places(1)))
+    posts, _ = crowd(settings)
+    reasons = set()
+    for line in range(amount(1, 20)):
+        judges = [Scorer(login, posts[login][line]) for login in sorted(posts)[:5]]
+        kill_while_writing(settings, judges, processes=1)
+        reasons |= {reason for judge in judges for reason in judge.confirmed_reasons}
+    with in_db:
+        assert reasons
+        assert reasons <= set(db.session.scalars(select(Mark.reason)))
         assert first_fault() is None
