@@ -49,6 +49,8 @@ def test_environment_overrides_the_config_file(instance):
         ("", {"PUBLIC": "yes"}, "XIQIAO_PUBLIC"),
         ("public = true", {}, "PUBLIC=1"),
         ("", {"XIQIAO_TRUSTED_PROXIES": "-1"}, "XIQIAO_TRUSTED_PROXIES"),
+        ("processes = 0", {}, "processes 只能是 1 到 16 的整数"),
+        ("", {"XIQIAO_PROCESSES": "17"}, "processes 只能是 1 到 16 的整数"),
         ("", {"DATABASE_URL": "mysql://x"}, "DATABASE_URL"),
     ],
 )

@@ -9,7 +9,9 @@ import sqlite3
 import stat
 import subprocess
 import sys
+import time
 from contextlib import closing, suppress
+from datetime import timedelta
 from types import SimpleNamespace
 
 import psutil
@@ -25,9 +27,10 @@ from xiqiao import create_app, serving
 from xiqiao.commands.worker import run_worker
 from xiqiao.config import ROOT, BadSettings
 from xiqiao.core.app import Intranet
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.jobs import worker
-from xiqiao.launch import launcher, processes
+from xiqiao.jobs import queue, worker
+from xiqiao.launch import launcher, processes, single_process
 from xiqiao.operations import systemd
 from xiqiao.operations.installation import key_changed_at
 from xiqiao.operations.schema import migrate
@@ -195,13 +198,23 @@ def ended(started):
     return started.communicate(timeout=30)[0].decode()
 
 
-def test_server_and_worker_start_with_one_command_and_stop_on_a_signal(tmp_path):
+@pytest.fixture(params=[1, 2], ids=["one process", "two processes"])
+def process_count(request, monkeypatch):
+    monkeypatch.setenv("XIQIAO_PROCESSES", str(request.param))
+    return request.param
+
+
+def test_server_and_worker_start_with_one_command_and_stop_on_a_signal(tmp_path, process_count):
     port = free_port()
     started = launched(tmp_path, port, DEMO="0")
     try:
-        stop_both(started.pid, port, tmp_path, lambda: started.wait(timeout=30))
-        written = tmp_path / "xiqiao.sqlite3-wal"
-        assert not written.exists() or not written.stat().st_size, "the database alone lacks what was written last"
+        until(lambda: is_listening(port) and worker_of(tmp_path))
+        assert (worker_of(tmp_path) == started.pid, status_of(port, "/readyz")) == (process_count == 1, 200)
+        with closing(sqlite3.connect(tmp_path / "xiqiao.sqlite3")) as reader:  # keeps SQLite from tidying up by itself
+            reader.execute("SELECT * FROM worker").fetchall()
+            stop_both(started.pid, port, tmp_path, lambda: started.wait(timeout=30))
+            assert not (tmp_path / "xiqiao.sqlite3-wal").stat().st_size, "the last checkpoint is missing"
+        assert worker_of(tmp_path) is None
     finally:
         said = ended(started)
     assert "Traceback" not in said
@@ -217,7 +230,7 @@ def test_stop_signal_ends_both_granian_and_the_worker(new_instance, launched_her
 def stop_both(launcher, port, folder, exit_code):
     until(lambda: is_listening(port) and worker_of(folder))
     family = psutil.Process(launcher).children(recursive=True)
-    assert worker_of(folder) in [child.pid for child in family]
+    assert worker_of(folder) in [launcher, *(child.pid for child in family)]
     for _ in range(3):  # Ctrl-C reaches every process of the terminal, and people press it again
         os.killpg(launcher, signal.SIGINT)
         os.killpg(launcher, signal.SIGTERM)
@@ -255,16 +268,81 @@ def launched_here(new_instance, monkeypatch, tmp_path):
 
 
 def test_launcher_restarts_a_killed_server_and_leaves_no_children_when_killed_itself(new_instance, launched_here):
-    started, port, _ = launched_here(DEMO="0")
+    started, port, _ = launched_here(DEMO="0", XIQIAO_PROCESSES="3")
     launcher = psutil.Process(started.pid)
-    until(lambda: is_listening(port) and worker_of(new_instance) and len(launcher.children()) == 3)
+    until(lambda: is_listening(port) and worker_of(new_instance) and len(launcher.children()) == 4)
     server = next(child for child in launcher.children() if child.pid != worker_of(new_instance))
     server.kill()
-    until(lambda: not server.is_running() and len(launcher.children()) == 3)
+    until(lambda: not server.is_running() and len(launcher.children()) == 4)
     assert status_of(port, "/healthz") == 200
     family = launcher.children(recursive=True)
     started.kill()
     until(lambda: not any(child.is_running() for child in family), 30)
+
+
+@pytest.fixture
+def launched_with_jobs(new_instance, launched_here, monkeypatch):
+    """Start the intranet with these functions as its only jobs, each with a time limit of `seconds`."""
+
+    def start(*handlers, seconds=PATIENCE):
+        shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
+        kinds = {f"test.{number}": handler for number, handler in enumerate(handlers)}
+        for kind, handler in kinds.items():
+            monkeypatch.setitem(queue.handlers, kind, handler)
+            monkeypatch.setitem(queue.time_limits, kind, timedelta(seconds=seconds))
+
+        def queue_jobs():
+            for kind in kinds:
+                queue.queue_job(kind, now())
+            db.session.commit()
+
+        monkeypatch.setattr("xiqiao.commands.worker.ensure_nightly", queue_jobs)
+        return launched_here()
+
+    return start
+
+
+def job_states(folder):
+    with closing(sqlite3.connect(folder / "xiqiao.sqlite3")) as connection:
+        return connection.execute("SELECT state, attempts, fault FROM job WHERE kind LIKE 'test.%'").fetchall()
+
+
+def match_for_ever():
+    re.fullmatch("(a+)+b", "a" * 80)
+
+
+def test_time_limit_interrupts_a_regular_expression_and_a_waiting_call(new_instance, launched_with_jobs, process_count):
+    _, port, _ = launched_with_jobs(match_for_ever, lambda: time.sleep(3600), seconds=0.3)
+    until(lambda: is_listening(port) and job_states(new_instance) == [("failed", 1, worker.TOO_SLOW)] * 2)
+    assert status_of(port, "/readyz") == 200
+
+
+def test_launcher_exits_with_a_fault_if_the_worker_dies(launched_with_jobs, process_count):
+    started, port, said = launched_with_jobs(lambda: sys.exit(3))
+    started.join(PATIENCE)
+    assert (started.exitcode, is_listening(port)) == (1, False)
+    assert "意外结束" in said.read_text("utf-8")
+
+
+def test_single_process_exits_with_a_fault_if_its_server_dies(launched_with_jobs, monkeypatch):
+    monkeypatch.setenv("XIQIAO_PROCESSES", "1")
+    monkeypatch.setattr(single_process, "serve_until", lambda *_: 1 / 0)
+    started, _, said = launched_with_jobs()
+    started.join(PATIENCE)
+    assert started.exitcode == 1
+    assert "意外结束" in said.read_text("utf-8")
+
+
+def test_stop_signal_cuts_off_a_runaway_job_and_keeps_it_queued(
+    new_instance, launched_with_jobs, monkeypatch, process_count
+):
+    monkeypatch.setattr(processes, "WORKER_STOP_SECONDS", 0.5)
+    monkeypatch.setattr(single_process, "_GRACE_SECONDS", 0.5)
+    started, port, _ = launched_with_jobs(match_for_ever, seconds=3600)
+    until(lambda: is_listening(port) and job_states(new_instance) == [("waiting", 1, None)])
+    started.terminate()
+    started.join(PATIENCE)
+    assert (started.exitcode, job_states(new_instance)) == (1, [("waiting", 1, None)])
 
 
 def test_server_and_worker_run_in_one_process_if_fork_is_unavailable(new_instance, launched_here, monkeypatch):
@@ -282,7 +360,7 @@ def test_server_and_worker_run_in_one_process_if_fork_is_unavailable(new_instanc
 
 
 def test_development_server_reloads_on_a_file_change_unless_the_code_is_broken(
-    new_instance, launched_here, monkeypatch, tmp_path
+    new_instance, launched_here, monkeypatch, tmp_path, process_count
 ):
     module = tmp_path / "module.py"
     module.touch()
@@ -343,15 +421,15 @@ def test_changed_secret_key_is_reported_once(new_instance, monkeypatch, capsys):
 # -- the process that faces the open net
 
 
-def test_public_mode_starts_no_worker_and_serves_only_outward_urls(new_instance, launched_here):
+def test_public_mode_starts_no_worker_and_serves_only_outward_urls(new_instance, launched_here, process_count):
     shutil.copy(engines.sqlite_template(), new_instance / "xiqiao.sqlite3")
     before = rows(new_instance)
     started, port, said = launched_here(PUBLIC="1")
     until(lambda: is_listening(port))
-    until(lambda: len(psutil.Process(started.pid).children(recursive=True)) >= 2)
     paths = ("/healthz", "/", "/sign-in", "/accounts", "/c/1-x")
     assert [status_of(port, path) for path in paths] == [200, 404, 404, 404, 404]
-    until(lambda: len(psutil.Process(started.pid).children(recursive=True)) == 2)  # no worker; the preparation ends
+    forks = 0 if process_count == 1 else process_count
+    until(lambda: len(psutil.Process(started.pid).children()) == forks)  # no worker; the preparation ends
     started.terminate()
     started.join(30)
     assert started.exitcode == 0

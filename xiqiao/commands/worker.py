@@ -24,13 +24,14 @@ def work() -> None:
     run_worker(current_app._get_current_object())  # type: ignore[attr-defined]  # LocalProxy
 
 
-def run_worker(app: Intranet) -> None:
-    """Run the worker until a signal arrives."""
+def run_worker(app: Intranet, stop: threading.Event | None = None) -> None:
+    """Run the worker until `stop` is set, or by default until a signal arrives."""
     with app.app_context():
         if why_not := why_not_started():
             sys.exit(why_not)
-        stop = threading.Event()
-        on_stop_signal(stop.set)
+        if stop is None:
+            stop = threading.Event()
+            on_stop_signal(stop.set)
         ensure_nightly()
         ensure_digest()
         worker.work(app, stop)
