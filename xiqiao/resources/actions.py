@@ -13,9 +13,9 @@ from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.search.keys import search_key
+from xiqiao.core.signals import place_edited
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, Route, Stop
-from xiqiao.resources.place_hooks import run_place_hooks
 from xiqiao.resources.queries import all_routes
 from xiqiao.resources.settings import CLOSED_AHEAD
 from xiqiao.resources.uses import plans_with
@@ -66,7 +66,7 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: 
             changes=changes,
         )
     if is_renamed_or_moved and isinstance(resource, Place):
-        run_place_hooks(resource, by)
+        place_edited.send(resource, by=by)
 
 
 def renew_key(resource: Resource) -> None:

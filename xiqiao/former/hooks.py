@@ -1,0 +1,26 @@
+"""Released hooks that are now signals. Only names.txt leads here."""
+
+from collections.abc import Callable
+from functools import cache
+
+from xiqiao.accounts.models import Account
+from xiqiao.core.authority import Person
+from xiqiao.core.signals import account_edited, place_edited
+from xiqiao.resources.models import Place
+
+
+def register_account_hook(hook: Callable[[Account], None]) -> None:
+    account_edited.connect(hook, weak=False)
+
+
+def run_account_hooks(account: Account) -> None:
+    account_edited.send(account)
+
+
+@cache  # a hook that is registered twice runs once
+def register_place_hook(hook: Callable[[Place, Person | None], None]) -> None:
+    place_edited.connect(lambda place, by: hook(place, by), weak=False)  # the hook may have another name for `by`
+
+
+def run_place_hooks(place: Place, by: Person | None) -> None:
+    place_edited.send(place, by=by)
