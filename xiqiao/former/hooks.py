@@ -4,9 +4,10 @@ from collections.abc import Callable
 from functools import cache
 
 from xiqiao.accounts.models import Account
+from xiqiao.accounts.signals import account_edited
 from xiqiao.core.authority import Person
-from xiqiao.core.signals import account_edited, place_edited
 from xiqiao.resources.models import Place
+from xiqiao.resources.signals import place_edited
 
 
 def register_account_hook(hook: Callable[[Account], None]) -> None:

@@ -13,11 +13,11 @@ from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.search.keys import search_key
-from xiqiao.core.signals import place_edited
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, Route, Stop
 from xiqiao.resources.queries import all_routes
 from xiqiao.resources.settings import CLOSED_AHEAD
+from xiqiao.resources.signals import place_edited
 from xiqiao.resources.uses import plans_with
 
 T = TypeVar("T", bound=Resource)
