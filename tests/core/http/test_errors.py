@@ -71,7 +71,7 @@ def test_exceptions_are_mapped_to_their_http_status(app, visitor):
 
 @pytest.mark.own_app
 @pytest.mark.both_engines
-def test_deletion_blocked_by_a_foreign_key_returns_409_and_no_success_message(app, visitor):
+def test_deletion_blocked_by_a_foreign_key_is_logged_and_returns_409_without_a_success_message(app, visitor, caplog):
     @app.post("/delete")
     @public
     def delete_member():
@@ -85,6 +85,8 @@ def test_deletion_blocked_by_a_foreign_key_returns_409_and_no_success_message(ap
         cookie["_flashes"] = [("done", "先前的已保存。")]
     page = feng.post("/delete", status=409)
     assert [text in page for text in ("不能删除", "先前的已保存", "已删除", "撤回删除")] == [True, True, False, False]
+    assert "refused a deletion in POST /delete" in caplog.text
+    assert "IntegrityError" in caplog.text
 
 
 def test_post_to_a_missing_record_says_that_it_may_have_been_deleted(visitor):
