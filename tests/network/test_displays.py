@@ -39,3 +39,12 @@ def test_village_brand_can_be_saved_with_or_without_a_photograph(visitor):
     wen.fill_in(path, brand="")
     assert "党群同心圆" not in wen.open("/brands")
     assert visitor("feng").post(path).status == 403
+
+
+def test_search_finds_a_brand_by_its_name_until_it_is_removed(visitor):
+    wen, path, card = visitor("wen"), f"/units/{VILLAGE}/brand", f"/brands?card={VILLAGE}"
+    wen.fill_in(path, brand="红色示范小区")
+    queries = ("红色示范小区", "示范", "樵东村红色示范小区", "红色商圈", "樵东村")
+    assert [card in wen.open(f"/find?words={query}") for query in queries] == [True, True, True, False, False]
+    wen.fill_in(path, brand="")
+    assert card not in wen.open("/find?words=红色示范小区")
