@@ -170,3 +170,11 @@ def test_upgrade_adds_a_completion_milestone_only_to_running_projects(context):
     ]
     added = snapshot_today(load(keys[0])).open_milestones[-1]
     assert added not in ProjectSnapshot(load(keys[0]), on=eve(today()), late_before=today()).milestones
+
+
+def test_finished_matter_shows_one_banner(visitor, in_db):
+    key = in_db(lambda: done(planned()).id)
+    lin = visitor("lin")
+    assert "”已登记。" in lin.open(enter(lin, key).location)
+    page = lin.open(enter(lin, key, text="建成了。", satisfaction="satisfied").location)
+    assert ("✓ 已办结" in page, "”已登记。" in page) == (True, False)
