@@ -301,3 +301,9 @@ def test_unit_with_living_members_cannot_be_ended_or_made_a_functional_branch(co
     for days, count in (10, 2), (9, 1):
         assert f"还有 {count} 名" in hooks.why_not_functional(branch, ago(days))
         assert f"还有 {count + 1} 名" in hooks.why_not_end(branch, ago(days + 1)), "a guest counts here"
+
+
+def test_unit_without_a_term_offers_no_withdrawal(visitor, in_db):
+    path = f"/units/{in_db(lambda: unit('樵泰社区').id)}/term/withdrawal"
+    page = visitor("lin").open(path)
+    assert ("没有可以撤销的换届" in page, f'action="{path}"' in page) == (True, False)
