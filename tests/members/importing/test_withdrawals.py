@@ -43,6 +43,8 @@ def test_undoing_an_import_deletes_its_members_unless_a_meeting_record_names_the
     with in_db:
         assert (names_on_roll("东一"), records()) == (old_names, old_records)
         assert [count_of(Member, Member.name == name) for name in ("龙启明", "甄大川")] == [1, 0]
+    assert "龙启明" not in lin.open("/members?standing=moved_out")
+    assert "登记有误" in lin.open("/members?standing=all&words=龙启明")
     if not is_final:
         assert "重新核对名册" in lin.open(f"/meetings/{key}/minutes")
 
