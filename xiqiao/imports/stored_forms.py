@@ -9,7 +9,7 @@ from typing import Any
 
 from xiqiao.imports.formats.raw_sheets import RawSheet
 from xiqiao.imports.headers.headings import ColumnHeading
-from xiqiao.imports.tables.rows import FindingLevel, NewUnit, RowFinding
+from xiqiao.imports.tables.rows import FindingLevel, NewUnit, Predecessor, RowFinding
 
 
 def sheet_as_json(sheet: RawSheet) -> dict[str, Any]:
@@ -101,9 +101,22 @@ def finding_from_json(stored: Sequence[Any]) -> RowFinding:
 
 
 def new_unit_as_json(unit: NewUnit) -> list[Any]:
-    return [unit.question, unit.name, unit.parent, unit.kinds, unit.path, unit.is_agreed, unit.refusal]
+    stored: list[Any] = [unit.question, unit.name, unit.parent, unit.kinds, unit.path, unit.is_agreed, unit.refusal]
+    if predecessor := unit.predecessor:
+        stored += [predecessor.name, predecessor.member_count, predecessor.likely_answer]
+    return stored
 
 
 def new_unit_from_json(stored: Sequence[Any]) -> NewUnit:
-    question, name, parent, kinds, path, is_agreed, refusal = stored
-    return NewUnit(question, name, parent=parent, kinds=kinds, path=path, is_agreed=is_agreed, refusal=refusal)
+    question, name, parent, kinds, path, is_agreed, refusal = stored[:7]
+    predecessor = Predecessor(stored[7], member_count=stored[8], likely_answer=stored[9]) if stored[7:] else None
+    return NewUnit(
+        question,
+        name,
+        parent=parent,
+        kinds=kinds,
+        path=path,
+        is_agreed=is_agreed,
+        refusal=refusal,
+        predecessor=predecessor,
+    )

@@ -75,9 +75,10 @@ def answers_form(batch: Batch) -> AnswersForm:
     answers = batch.answers_about("columns")
     fields = column_fields(batch.columns_read, importer.columns, answers)
     unclear_units = batch.unclear_units
+    with_predecessor = {question for question, unit in batch.proposed_units.items() if unit.predecessor}
     for number, (question, proposals) in enumerate(batch.questions.items()):
         if question in unclear_units:
-            fields[f"unit_{number}"] = _unit_field(question, proposals)
+            fields[f"unit_{number}"] = _unit_field(question, () if question in with_predecessor else proposals)
         else:
             fields[f"unit_{number}"] = _question_field(question, proposals, importer)
     fields |= new_unit_fields(batch)

@@ -3,14 +3,29 @@
 from collections.abc import Iterator
 from typing import Any
 
-from wtforms import BooleanField, SelectField, StringField
+from wtforms import BooleanField, RadioField, SelectField, StringField
 from wtforms.validators import Length, Optional
 
 from xiqiao.core.fields import choices
 from xiqiao.core.forms import Form
 from xiqiao.imports.models import Batch
 from xiqiao.imports.tables.rows import NewUnit
-from xiqiao.imports.tables.texts import ANSWER_DECLINE, ANSWER_FOUND, founding_question, kind_question, parent_question
+from xiqiao.imports.tables.texts import (
+    ANSWER_DECLINE,
+    ANSWER_FOUND,
+    ANSWER_KEEP_NAME,
+    ANSWER_RENAME,
+    founding_question,
+    kind_question,
+    parent_question,
+    renaming_question,
+)
+
+_PREDECESSOR_CHOICES = (
+    (ANSWER_RENAME, "是同一个支部，改用表里的名称"),
+    (ANSWER_KEEP_NAME, "是同一个支部，名称不改"),
+    (ANSWER_FOUND, "是分设或合并出来的，新设"),
+)
 
 
 def _numbered(batch: Batch) -> Iterator[tuple[int, NewUnit]]:
@@ -29,6 +44,10 @@ def new_unit_fields(batch: Batch) -> dict[str, Any]:
         fields[f"kind_{number}"] = SelectField("类别", [Optional()], choices=kinds, default="")
         is_declined = batch.answers_about("units").get(founding_question(unit.question)) == ANSWER_DECLINE
         fields[f"without_{number}"] = BooleanField("不设立，这些行先不导", default=is_declined)
+        if unit.predecessor:
+            fields[f"same_{number}"] = RadioField(
+                "是同一个支部吗", choices=choices(_PREDECESSOR_CHOICES), default=unit.predecessor.likely_answer
+            )
     return fields
 
 
@@ -42,9 +61,17 @@ def new_unit_answers(form: Form, batch: Batch) -> dict[str, str]:
             answers[founding_question(unit.question)] = ANSWER_DECLINE if declined.data else ""
         if not parent.raw_data or form[f"unit_{number}"].data or declined.data:
             continue
-        answers[founding_question(unit.question)] = ANSWER_FOUND
         if unit.name != unit.question:  # the name is an earlier answer, which the empty field must not erase
             answers[unit.question] = unit.name
+        if unit.predecessor and (same := form[f"same_{number}"]).raw_data:
+            renaming = renaming_question(unit.predecessor.name, unit.name)
+            answers[renaming] = ANSWER_RENAME if same.data == ANSWER_RENAME else ""
+            if same.data == ANSWER_KEEP_NAME:
+                answers[unit.question] = unit.predecessor.name
+            if same.data != ANSWER_FOUND:
+                answers[founding_question(unit.question)] = ""
+                continue
+        answers[founding_question(unit.question)] = ANSWER_FOUND
         if parent.data != unit.parent or unit.refusal:
             answers[parent_question(unit.name)] = parent.data or ""
         if (kind := form[f"kind_{number}"].data) or unit.refusal:

@@ -16,6 +16,8 @@ ANSWER_SKIP = "不读入"
 ROW_BY_ROW = "各有不同，逐个说明"
 ANSWER_FOUND = "设立"
 ANSWER_DECLINE = "不设立"
+ANSWER_RENAME = "改名"
+ANSWER_KEEP_NAME = "名称不改"
 #: Never asked, but answered by an upload that keeps the proposed day: the first day in branches without members.
 FIRST_DAY = "还没有党员的支部，从哪天算起？"
 
@@ -70,7 +72,7 @@ def left_out_key(sheet: str, number: int, title: str) -> str:
     return f"{row_key(sheet, number)} {title}"
 
 
-# A batch stores the answers about a unit that it brings along under the next three questions. Do not reword them.
+# A batch stores the answers about a unit that it brings along under the following questions. Do not reword them.
 
 
 def founding_question(name: str) -> str:
@@ -83,3 +85,7 @@ def parent_question(name: str) -> str:
 
 def kind_question(name: str) -> str:
     return f"“{name}”是哪一类单位？"
+
+
+def renaming_question(old_name: str, name: str) -> str:
+    return f"“{old_name}”改名为“{name}”吗？"
