@@ -37,9 +37,11 @@ def show(kind: str) -> Response:
     if likely_year := importer.likely_year(today()):
         chosen_year = DownloadYearQuery.read().year.data
         year, records = yearly_records(importer, likely_year, chosen_year=chosen_year, by=current_user)
+        further_tables = importer.further_tables(year, current_user)
         period = str(year)
     else:
         records = list(importer.current_records(today(), current_user))
+        further_tables = {}
         period = today().isoformat()
     record_access("access.list_exported", by=current_user, kind=importer.title, count=len(records))
-    return as_download(list_workbook(importer, records), f"{importer.title} {period}.xlsx")
+    return as_download(list_workbook(importer, records, further_tables), f"{importer.title} {period}.xlsx")

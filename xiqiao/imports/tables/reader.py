@@ -16,6 +16,8 @@ from xiqiao.imports.tables.texts import FindingKind
 
 #: Name of the sheet with explanations in our own templates. A sheet of this name is skipped without a finding.
 HELP_SHEET = "填写说明"
+#: End of the names of further sheets in our downloads, which are skipped too.
+SKIPPED_SUFFIX = "（不导入）"
 
 
 def read_workbook(
@@ -65,7 +67,7 @@ def _readable_sheets(sheets: Sequence[RawSheet], findings: list[RowFinding]) -> 
     """Yield the sheets that may hold a list. Add findings for duplicate names, and for an empty file."""
     names = [sheet.name for sheet in sheets]
     for sheet in sheets:
-        if sheet.name == HELP_SHEET:
+        if sheet.name == HELP_SHEET or sheet.name.endswith(SKIPPED_SUFFIX):
             continue
         if names.count(sheet.name) > 1:  # rows are identified by the name of their sheet and their number
             findings.append(RowFinding(ERROR, sheet.name, sentence="两张工作表同名，没有读入，请改名后重新导入。"))
