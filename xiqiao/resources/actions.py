@@ -1,6 +1,7 @@
 """Actions on places, routes and lecturers."""
 
 from collections.abc import Mapping
+from contextlib import AbstractContextManager, nullcontext
 from datetime import date, timedelta
 from typing import Any, TypeVar
 
@@ -14,6 +15,7 @@ from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.search.keys import search_key
 from xiqiao.organisation.models import Unit
+from xiqiao.resources.halls import watching_halls
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, Route, Stop
 from xiqiao.resources.queries import all_routes
 from xiqiao.resources.settings import CLOSED_AHEAD
@@ -29,7 +31,8 @@ def add_resource(resource: T, *, by: Person | None) -> T:
     """Save a new resource. Raises RuleBroken for an ended unit, and for a name that is taken."""
     _check_name_and_unit(resource, name=resource.name, unit=_unit_of(resource))
     renew_key(resource)
-    db.session.add(resource)
+    with _watching(resource, by):
+        db.session.add(resource)
     db.session.flush()
     if isinstance(resource, Place):
         audit_log("place.added", by=by, about=resource, kind=resource.kind.label, unit=resource.unit.name)
@@ -53,7 +56,9 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: 
         _check_name_and_unit(resource, name=name, unit=unit)
     if values.get("opened_on") and resource.closed_on and values["opened_on"] > resource.closed_on:
         raise RuleBroken("启用日期晚于停用日期。", "opened_on")
-    if changes := apply_changes(resource, values, LIST_LABELS):
+    with _watching(resource, by):
+        changes = apply_changes(resource, values, LIST_LABELS)
+    if changes:
         renew_key(resource)
         if isinstance(resource, Place):  # routes are also found by the names of their places
             for route in db.session.scalars(all_routes().where(Route.stops.any(Stop.place_id == resource.id))):
@@ -72,6 +77,10 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: 
 def renew_key(resource: Resource) -> None:
     """Recompute the search key. The key of a route includes the names of its stops."""
     resource.search_key = search_key(resource.name, resource.search_words)
+
+
+def _watching(resource: Resource, by: Person | None) -> AbstractContextManager[None]:
+    return watching_halls(by) if isinstance(resource, Place) else nullcontext()
 
 
 def _unit_of(resource: Resource) -> Unit | None:
@@ -107,8 +116,9 @@ def close(resource: Resource, *, on: date, reason: str, drawn_from: int | None, 
         raise RuleBroken(f"{day(resource.opened_on)}才启用，最后一天要在这之后。", "on")
     if plans := plans_with(resource.reference, on + timedelta(days=1)):
         raise RuleBroken(f"{day(on)}以后还有 {len(plans)} 处安排要用到，请先改好，或者晚些停用。", "on")
-    resource.closed_on = on
-    resource.closing_reason = reason
+    with _watching(resource, by):
+        resource.closed_on = on
+        resource.closing_reason = reason
     resource.bump_version()
     audit_log(
         "resource.closed", by=by, about=resource, kind=KIND_LABELS[resource.reference.kind], on=day(on), reason=reason
@@ -122,7 +132,8 @@ def reopen(resource: Resource, *, drawn_from: int | None, by: Person | None) -> 
         raise RuleBroken(f"{resource.name}没有停用。")
     if isinstance(resource, Place | Lecturer) and resource.unit.ended_on:
         raise RuleBroken(f"{resource.unit.short_name}已经撤销或并入其他组织，请先在“修改”里换一个所属单位。")
-    resource.closed_on = None
-    resource.closing_reason = None
+    with _watching(resource, by):
+        resource.closed_on = None
+        resource.closing_reason = None
     resource.bump_version()
     audit_log("resource.reopened", by=by, about=resource, kind=KIND_LABELS[resource.reference.kind])
