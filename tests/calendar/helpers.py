@@ -15,12 +15,14 @@ from tests.actions import edit_event, move_event, plan_event, publish_event
 from tests.cast import account, member, one
 from tests.days import soon
 from tests.visitor import Visitor
+from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.calendar.bulk.actions import store_act
 from xiqiao.calendar.bulk.models import ActKind
 from xiqiao.calendar.days.holidays import _bundled_notices
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.days.working_days import days_between, days_off_by_law
 from xiqiao.calendar.events.plan import Plan, plan_of
+from xiqiao.calendar.guides.actions import guide_of, publish_guide, save_guide
 from xiqiao.calendar.models import Audience, Event, EventChange, EventUnit, Kind, Theme
 from xiqiao.calendar.queries import WHOLE_EVENTS, changes_of
 from xiqiao.core.clock import now, start_of_day, today
@@ -157,6 +159,19 @@ def edit(event, reason="", by=None, **values):
 
 def put_off(event, day, starts="14:30", ends="16:00", **more):
     move_event(event, at(day, starts), at(day, ends), "台风", **more)
+
+
+def publish_topic(day, topic):
+    """Publish or correct the theme of this day's month."""
+    old = guide_of(day.year, day.month)
+    guide = save_guide(day.year, day.month, {"topic": topic}, drawn_from=old and old.version, by=account("lin"))
+    if guide.published_at is None:
+        publish_guide(guide, by=account("lin"), at=now())
+    return guide
+
+
+def card_path(name="何炳坤"):
+    return "/c/" + issue_card(member(name), by=account("lin"), at=now()).code
 
 
 def dissolve(name, on):

@@ -1,23 +1,15 @@
 """Phones on mobile data reach the public server through a gateway, under a name of its own or under a path."""
 
-from contextlib import closing
-from dataclasses import replace
-
 import pytest
 from playwright.sync_api import expect
 from sqlalchemy import select
 
-from tests import engines
 from tests.appraisal.rounds.helpers import judge_of, loaded
-from tests.browser import chromium
 from tests.calendar.helpers import published
 from tests.cast import account, member
-from tests.journeys import gateway
-from tests.journeys.browser_user import PHONE, BrowserUser
+from tests.journeys.gateway_phone import phone_behind_gateway
 from tests.journeys.hands import noisy_photograph
-from tests.journeys.helpers import ARGUMENTS
 from tests.journeys.judging import SHORT, calm, card, marks_of, prepare, rate
-from tests.journeys.server import Server
 from tests.rulebook.rules import set_rule
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.appraisal.panel.slips import issue_slip, slip_url, valid_slip
@@ -34,18 +26,8 @@ def prefix(request):
 
 @pytest.fixture
 def phone(prefix, browser, tmp_path, request):
-    """A phone that reaches only the gateway."""
-    port = gateway.free_port()
-    address = f"https://{gateway.NAME}:{port}{prefix}"
-    arguments = [*ARGUMENTS, *gateway.make_certificate(tmp_path)]
-    with (
-        closing(Server(replace(engines.fresh("sqlite"), public=True, public_url=address))) as server,
-        gateway.running(tmp_path, port=port, prefix=prefix, upstream=server.address),
-        browser.browser_type.launch(executable_path=chromium(), args=arguments) as trusting,
-    ):
-        server.address = address
-        with closing(BrowserUser(trusting, server, request.node.name, PHONE, has_touch=True, is_mobile=True)) as user:
-            yield user
+    with phone_behind_gateway(browser, tmp_path, request.node.name, prefix) as user:
+        yield user
 
 
 def test_member_reply_and_offline_scoring_work_behind_a_gateway(phone, prefix):

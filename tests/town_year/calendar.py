@@ -1,5 +1,7 @@
 """The steps of `docs/calendar.zh-CN.md`: the office's year, and a branch's party day up to its record."""
 
+import re
+
 from tests.town_year import material
 from tests.town_year.material import ABSENT, CARD_HOLDER, CLERK, FIRST_NAMES, ON_LEAVE
 from tests.town_year.setup import preview
@@ -16,6 +18,8 @@ def plan_year(town):
     office.click("日程", "年", "导入计划")
     preview(office, "年度计划.xlsx", material.year_plan())
     office.click("导入")
+    office.click("日程", "年")
+    assert "3月5日 学雷锋见行动" in office.text
 
 
 def at_party_day(town):
@@ -32,7 +36,11 @@ def collect_replies(town, cards):
         assert words in notice
 
     member = town.scan(cards, near=CARD_HOLDER)
-    member.click("参加", near="3月5日")
+    member.click("全年的主题党日")
+    assert "3月5日 学雷锋见行动" in member.text
+    member.click("记住我")
+    member.open(re.search("回复和详情：(.+)", notice)[1])
+    member.click("参加", near=CARD_HOLDER)
     assert "✓ 已回复参加" in member.text
     member = town.scan(cards, near=CARD_HOLDER)
     member.click("订阅日历")

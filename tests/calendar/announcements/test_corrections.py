@@ -12,6 +12,7 @@ from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.calendar.announcements.pictures import notice_picture
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.events.announced_changes import last_correction
+from xiqiao.calendar.queries import changes_of
 from xiqiao.calendar.replies.chain_times import other_time_line
 from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD
 from xiqiao.core.clock import now
@@ -83,3 +84,24 @@ def test_personal_card_needs_no_extra_sql_query_for_a_restored_event(card, visit
         counts.append(len(seen))
         cancel_and_restore(loaded(event.id))
     assert counts[0] == counts[1]
+
+
+def test_removed_address_and_password_reach_no_stranger(visitor):
+    event = published(place_words="何炳坤家（东一村三巷5号）", online="腾讯会议 123456789 密码 8848")
+    edit(event, reason="住址和密码不该公开", place_words="党员家中", online="")
+    texts = (event_text(event), str(notice_picture(event, "")), visitor().open(f"/p/{event.uid}").words)
+    found = [[word for word in ("党员家中", "三巷5号", "8848", "不该公开") if word in text] for text in texts]
+    assert found == [["党员家中", "三巷5号", "不该公开"], ["党员家中"], ["党员家中"]]
+
+
+def test_notice_omits_the_online_link_from_a_sentence_of_an_earlier_release(context):
+    edit(event := published(online="会议 1；密码 8848"), online="")
+    changes_of(event.id)[0].sentence = "地点：甲 → 乙；线上方式：会议 1；密码 8848 → 无。原因：停电"
+    assert "变更：地点　甲 → 乙；线上方式有变。原因　停电" in event_text(event)
+
+
+def test_poster_page_and_picture_give_no_reason_for_a_move_or_cancellation(visitor):
+    for change in (lambda event: put_off(event, soon(9)), lambda event: cancel_event(event, "台风"), move_and_return):
+        change(event := published())
+        texts = (event_text(event), str(notice_picture(event, "")), visitor().open(f"/p/{event.uid}").html)
+        assert ["台风" in text for text in texts] == [True, False, False]

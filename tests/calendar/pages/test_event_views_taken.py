@@ -3,7 +3,7 @@
 import re
 
 from tests.actions import plan_event
-from tests.calendar.helpers import drawn_up, invited, lecturer_named, published
+from tests.calendar.helpers import drawn_up, hush, invited, lecturer_named, published
 from tests.calendar.pages.helpers import SOON
 from tests.cast import one
 from tests.days import soon
@@ -27,6 +27,7 @@ def test_double_booking_warning_names_the_other_event_only_if_the_user_may_see_i
 
 
 def test_the_page_of_a_place_or_lecturer_lists_its_bookings_from_today_on(visitor):
+    hush()
     place, lecturer = one(Place, id=8), one(Lecturer, id=8)
     for title, day, more in (
         ("党课", SOON, {"lecturer": lecturer}),
@@ -37,4 +38,4 @@ def test_the_page_of_a_place_or_lecturer_lists_its_bookings_from_today_on(visito
         published(day=day, title=title, **more)
     published("西一", SOON, place=place, starts="15:00", **invited("区文杰"))
     for path, titles in (("/places/8", ["培训", "大会"]), ("/lecturers/8", ["党课"])):
-        assert re.findall(r'/calendar/events/\d+">(\w+)</a>　', visitor("feng").open(path).html) == titles
+        assert re.findall(r'/calendar/events/\d+">(\w+)</a>　', visitor("hebo").open(path).html) == titles

@@ -15,7 +15,7 @@ def test_theme_can_be_added_and_edited_but_not_duplicated(visitor, ids):
     theme = themes()[0]
     assert theme == one(Theme, **values, needs_teaching=True)
     assert logged(about=theme)[0].startswith("周小敏维护了主题 学榜样")
-    assert ["学榜样" in zhou.open(f"/calendar/year/{year}") for year in (2025, 2026, 2027)] == [False, True, False]
+    assert [theme in themes(year) for year in (2025, 2026, 2027)] == [False, True, False]
     zhou.fill_in(f"/calendar/themes/{theme.id}", since_year=2020, until_year="2021")
     assert "学榜样（榜） 2020年至2021年" in zhou.open("/calendar/themes").words
     assert "已有这个名称" in zhou.fill_in(path, status=422, **values)

@@ -22,9 +22,15 @@ TITLE_MARKS = {EventState.CANCELLED: "【已取消】", EventState.MOVED: "【�
 
 
 def notice_picture(event: Event, url: str) -> dict[str, Any]:
-    """Return the picture of a notice. Its code is the `url` of the text, as rows of 0 and 1."""
+    """Return the picture of a notice. Its code is the `url` of the text, as rows of 0 and 1.
+
+    A picture is forwarded and cannot be edited, so it has neither a former place nor the reason for a change.
+    """
     facts = dict(notice_facts(event))
     del facts["时间"]
+    facts.pop("原因", None)
+    if "变更" in facts:
+        facts["变更"] = "安排有变动，以本通知为准。"
     requests = [facts.pop("有关要求", ""), f"接龙：{CHAIN_PROMPT}" if is_chain(event) else ""]
     contact = facts.pop("联系人", "")
     is_open = event.has_open_day

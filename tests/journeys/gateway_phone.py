@@ -1,0 +1,26 @@
+"""A phone that reaches only the gateway in front of a public server."""
+
+from contextlib import closing, contextmanager
+from dataclasses import replace
+
+from tests import engines
+from tests.browser import chromium
+from tests.journeys import gateway
+from tests.journeys.browser_user import PHONE, BrowserUser
+from tests.journeys.helpers import ARGUMENTS
+from tests.journeys.server import Server
+
+
+@contextmanager
+def phone_behind_gateway(browser, folder, story, prefix, **options):
+    port = gateway.free_port()
+    address = f"https://{gateway.NAME}:{port}{prefix}"
+    arguments = [*ARGUMENTS, *gateway.make_certificate(folder)]
+    with (
+        closing(Server(replace(engines.fresh("sqlite"), public=True, public_url=address))) as server,
+        gateway.running(folder, port=port, prefix=prefix, upstream=server.address),
+        browser.browser_type.launch(executable_path=chromium(), args=arguments) as trusting,
+    ):
+        server.address = address
+        with closing(BrowserUser(trusting, server, story, PHONE, has_touch=True, is_mobile=True, **options)) as user:
+            yield user
