@@ -168,7 +168,7 @@ class TestHandingIn:
         gu.press("提交")
         gu.sees("还有 1 项没有上传")
         gu.context.unroute("**/marks/**")
-        gu.page.get_by_text("立即上传", exact=True).dispatch_event("click")  # hidden by now if it went by itself
+        gu.page.evaluate("window.dispatchEvent(new Event('online'))")
         line(gu, "已保存")
         gu.sees_not("还有 1 项没有上传")
 
