@@ -24,15 +24,15 @@ def tally(gu):
 def test_score_sheet_total_includes_only_complete_marks(gu, house):
     """Full-width digits count; a missing, refused or withdrawn figure does not."""
     entry(gu, "满意度").fill("８")
-    expect(tally(gu)).to_have_text("0 / 22 0 分")
+    expect(tally(gu)).to_have_text("0 / 22 0 / 100 分")
     entry(gu, "满意度", 1).fill("１")
-    expect(tally(gu)).to_have_text("1 / 22 5.1 分")
+    expect(tally(gu)).to_have_text("1 / 22 5.1 / 100 分")
     entry(gu, "站点标识").fill("0.3")
     expect(state(gu, "站点标识")).to_contain_text("0.25")
-    expect(tally(gu)).to_have_text("1 / 22 5.1 分")
+    expect(tally(gu)).to_have_text("1 / 22 5.1 / 100 分")
     entry(gu, "站点标识").fill("０．５")
     line(gu, "已保存")
-    expect(tally(gu)).to_have_text("2 / 22 7.6 分")
+    expect(tally(gu)).to_have_text("2 / 22 7.6 / 100 分")
     assert marks_of(house.app) == {"满意度": "8,1", "站点标识": "0.5"}
     entry(gu, "站点标识").fill("")
     tap(gu, "无障碍与适老", "B")

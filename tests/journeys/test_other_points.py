@@ -34,14 +34,14 @@ def test_custom_points_can_be_entered_offline(walker, house):
         other(gu, "丁", "2")
         tap(gu, "戊", "满分")
         other(gu, "戊", "9.9")
-        expect(tally).to_have_text("5 / 5 90.15 分")
+        expect(tally).to_have_text("5 / 5 90.15 / 100 分")
         line(gu, "待上传 5")
     line(gu, "已保存")
     calm(gu)
     gu.step("other-points")
     gu.page.reload()
     expect(card(gu, "乙").locator("[data-other]")).to_have_value("8.25")
-    expect(tally).to_have_text("5 / 5 90.15 分")
+    expect(tally).to_have_text("5 / 5 90.15 / 100 分")
     hands_in(gu)
     assert marks_of(house.app) == {"甲": "0", "乙": "得8.25分", "丙": "是", "丁": "得2分", "戊": "得9.9分"}
     assert float(sum(house.ask(select(Mark.points).where(Mark.is_current)))) == 90.15
@@ -54,5 +54,5 @@ def test_sheet_with_fifteen_indicators_is_scored_with_one_tap_per_indicator(walk
     gu.page.get_by_role("link", name="东一服务站").click()
     for (title, _, _), name in zip(rows, ("不扣", "好", "做到", "2 次", "满分", *["不扣"] * 10), strict=True):
         tap(gu, title, name)
-    expect(gu.page.locator(".tally:visible")).to_have_text("15 / 15 100 分")
+    expect(gu.page.locator(".tally:visible")).to_have_text("15 / 15 100 / 100 分")
     hands_in(gu)

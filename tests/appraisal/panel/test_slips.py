@@ -95,7 +95,7 @@ def test_slip_works_after_signing_only_while_the_judge_has_a_reopened_sheet(lin,
     another = visitor()
     another.fill_in(in_db(addresses)[0])
     assert "异议成立" in another.open(SHEETS)
-    in_db(hand_in)
+    assert "已提交东一服务站的评分表" in another.open(another.fill_in("/sheets/1/submission").location)
     another.open(SHEETS, status=403)
 
 
