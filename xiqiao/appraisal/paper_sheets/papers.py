@@ -6,7 +6,8 @@ from typing import NamedTuple
 from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.paper_sheets.actions import PaperSheet
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.queries import items_to_mark, sheet_indicators
+from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
+from xiqiao.appraisal.sheets.queries import items_to_mark, reopened_ids, sheet_indicators, sheets_of
 from xiqiao.appraisal.sheets.seats import stations_to_score
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.db import db
@@ -19,7 +20,8 @@ MOST_SHEETS = 150
 
 class BlankSheet(NamedTuple):
     paper: PaperSheet
-    #: Each indicator with the reason why judges leave it empty, or "" if they mark it.
+    #: Each indicator with the reason why judges leave it empty, or "" if they mark it. After an objection,
+    #: only the reopened ones.
     lines: list[tuple[Indicator, str]]
 
 
@@ -37,13 +39,20 @@ def blank_sheets(round_: Round, *, judge_id: int | None, station_id: int | None)
     judges = [judge for judge in judges_to_print(round_) if judge_id in (None, judge.id)]
     indicators = sheet_indicators(round_)
     ids_to_mark = grouped_rows(db.session.execute(items_to_mark(round_.id)))
+    drafts = sheets_of(round_).where(ScoreSheet.is_effective, ScoreSheet.state == SheetState.DRAFT)
+    returned = {(sheet.judge_id, sheet.station_id): sheet for sheet in db.session.scalars(drafts) if sheet.is_returned}
     sheets = []
     for judge in judges:
         for station in stations_to_score(judge):
             if station_id in (None, station.id):
-                paper = PaperSheet(station, judge, sheet=None, all_copies=())
-                reasons = [_why_blank(indicator, station, ids_to_mark[station.id]) for indicator in indicators]
-                sheets.append(BlankSheet(paper, list(zip(indicators, reasons, strict=True))))
+                sheet = returned.get((judge.id, station.id))
+                opened_ids = reopened_ids(sheet) if sheet else set()
+                lines = [
+                    (indicator, _why_blank(indicator, station, ids_to_mark[station.id]))
+                    for indicator in indicators
+                    if not opened_ids or indicator.id in opened_ids
+                ]
+                sheets.append(BlankSheet(PaperSheet(station, judge, sheet, all_copies=()), lines))
     if not sheets:  # worded for the usual cause, a filter by judge and station
         raise RuleBroken("这位评委在这个站点不打分（回避、未到站或由别的组评），没有评分表。")
     if len(sheets) > MOST_SHEETS:
