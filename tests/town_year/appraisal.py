@@ -62,7 +62,7 @@ def enter_office_figures(town):
 
 def sign_list(town):
     office = at_round(town)
-    office.click("结束评分并计算星级", "下载签字表")
+    office.click("结束评分并计算星级", "更多操作", "下载签字表")
     paper = material.word_text(office.download)
     for index, (station, star) in enumerate(zip(STATIONS, ("五星", "四星", "未评上星级"), strict=True)):
         assert f"{station}{score_of(index):.2f}{star}" in paper

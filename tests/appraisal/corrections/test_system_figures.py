@@ -1,5 +1,7 @@
 """Scoring does not close on outdated 系统数据 unseen, and the figures follow a corrected unit while judges score."""
 
+import re
+
 import pytest
 
 from tests.appraisal.corrections.helpers import ADVANCE, ROUND, TAKE_OVER, edit_place
@@ -22,14 +24,14 @@ def points():
 
 
 @pytest.mark.parametrize(
-    ("choice", "expected"), [("new", ["93.50", "85.50", "78.50"]), ("old", ["83.50", "85.50", "93.50"])]
+    ("choice", "expected"), [("new", ["93.50", "85.50", "93.50"]), ("old", ["83.50", "85.50", "93.50"])]
 )
 def test_office_can_choose_old_or_new_system_figures_when_it_closes_scoring(lin, in_db, choice, expected):
     with in_db:
         correct_mark(loaded_station(2), indicator(loaded(1), "5"), "12", reason="纸质记录", drawn_from=1, **office())
     old_page = lin.open(ROUND)
     FIGURES.update({"东一": (12, 12, ()), "东二": (0, 12, ()), "西一": (3, 12, ())})
-    changes = "东一服务站（6/12 变为 12/12）、西一服务站（无数据 变为 3/12）"
+    changes = "东一服务站“三会一课”：6/12 变为 12/12，10 分变为 20 分。"
     assert changes in lin.submit(old_page, ADVANCE, status=409)
     page = lin.open(ROUND)
     assert changes in page
@@ -50,11 +52,42 @@ def test_office_is_not_asked_about_system_figures_if_only_their_sources_changed(
     assert "figures" not in lin.open(ROUND).form(ADVANCE)["fields"]
 
 
-def test_scoring_stays_open_if_a_system_figure_is_gone_and_judges_must_mark_it(lin, in_db):
+def test_closing_keeps_the_marks_of_judges_and_a_figure_whose_data_are_gone(lin, in_db):
     del FIGURES["东一"]
-    page = lin.open(lin.fill_in(ROUND, ADVANCE, figures="new").location)
-    assert "在东一服务站的评分表没有评“三会一课”" in page
-    assert in_db(lambda: loaded(1).switches.scores)
+    FIGURES["西一"] = (0, 1, ())
+    page = lin.open(ROUND)
+    assert "figures" not in page.form(ADVANCE)["fields"]
+    assert re.search("结束以后.*还能改.*不能再改.*结束评分并计算星级", page.words)
+    lin.submit(page, ADVANCE, status=303)
+    assert in_db(points) == ["83.50", "83.50", "93.50"]
+
+
+def test_drawing_again_replaces_marks_only_from_a_page_that_named_them(lin, in_db):
+    path = "/rounds/1/collecting"
+    del FIGURES["东一"]
+    old_page = lin.open(path)
+    assert "东一服务站“三会一课”：6/12 变为 无数据，原来的 10 分不再计入，改由评委打分" in old_page
+    FIGURES["西一"] = (3, 12, ())
+    lin.submit(old_page, f"{path}/figures", status=409)
+    lin.post(f"{path}/figures", status=409)
+    page = lin.open(path)
+    assert "西一服务站“三会一课”：无数据 变为 3/12，计 5 分，评委打的分不再计入" in page
+    lin.submit(page, f"{path}/figures", status=303)
+    assert in_db(lambda: [shared_marks(key)[5].points for key in (1, 2, 3)]) == [None, 10, 5]
+    assert "在东一服务站的评分表没有评“三会一课”" in lin.open(ROUND)
+
+
+def test_accepting_a_new_unit_replaces_marks_only_from_a_page_that_named_them(lin, in_db):
+    edit_place(lin, in_db, in_db(lambda: loaded_station(3).place_id), "东二")
+    del FIGURES["东二"]
+    old_page = lin.open(ROUND)
+    assert "不再计入" not in old_page
+    FIGURES["东二"] = (6, 12, ())
+    lin.submit(old_page, TAKE_OVER, status=409)
+    page = lin.open(ROUND)
+    assert "西一服务站“三会一课”：无数据 变为 6/12，计 10 分，评委打的分不再计入" in page
+    lin.submit(page, TAKE_OVER, status=303)
+    assert in_db(lambda: shared_marks(3)[5].points) == 10
 
 
 @pytest.mark.parametrize(("is_closed", "expected"), [(False, "9/12"), (True, "6/12")])

@@ -6,8 +6,7 @@ from typing import NamedTuple
 from xiqiao.appraisal.corrections.grounds import review_grounds
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.rounds.actions import advance
-from xiqiao.appraisal.rounds.blockers import blockers
-from xiqiao.appraisal.shared_marks.system_figures import draw_anew, figures_fingerprint, outdated_figures
+from xiqiao.appraisal.shared_marks.system_figures import draw_before_closing, figures_fingerprint, outdated_figures
 from xiqiao.core.authority import Person
 from xiqiao.core.exceptions import RuleBroken
 
@@ -33,8 +32,6 @@ def close_scoring(
         if choice.fingerprint != figures_fingerprint(figures):
             raise RuleBroken("打开这一页以后，系统数据又有变动，请看过再办。")
         if choice.takes_new:
-            draw_anew(round_, by=by, at=at)
-            if blockers(round_):  # judges have to mark an indicator for which there are no longer any data
-                return "已采用新的系统数据，评分还没有结束。"
+            draw_before_closing(round_, by=by, at=at)
     advance(round_, drawn_from=drawn_from, is_confirmed=is_confirmed, by=by, at=at, keeps_figures=choice is not None)
     return ""

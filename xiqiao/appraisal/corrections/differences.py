@@ -20,9 +20,10 @@ from xiqiao.appraisal.corrections.names import (
     stations_with_places,
 )
 from xiqiao.appraisal.models import Round, Station, StationState
-from xiqiao.appraisal.shared_marks.system_figures import draw_anew
+from xiqiao.appraisal.shared_marks.system_figures import change_lines, changed_figures, draw_anew
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.organisation.models import Unit, first_level_of
@@ -43,21 +44,28 @@ _SUSPECTS = (
 
 
 class RoundDifferences:
-    """Stations and judges of a round that are no longer as the register has them. A signed round has none."""
+    """Stations and judges of a round that are no longer as the register has them.
+
+    A signed list keeps its names, so only its stations' units are compared. A published round has no differences.
+    """
 
     def __init__(self, round_: Round) -> None:
         self._round = round_
         self._stations: Sequence[Station] = []
         self.sentences: list[str] = []
-        if is_correctable(round_):
+        #: What taking the differences over does to 系统数据 and to the judges' marks.
+        self.figure_changes: list[str] = []
+        if is_correctable(round_) or round_.is_signed:
             self._stations = db.session.scalars(_SUSPECTS, {"round": round_.id}).all()
-            self.sentences = [*self._station_sentences(), *self._judge_sentences()]
+            self.sentences = [*self._station_sentences(), *([] if round_.is_signed else self._judge_sentences())]
+        if units := {station: station.place.unit for station in self._stations if _has_moved(station)}:
+            self.figure_changes = change_lines(changed_figures(round_, now(), units=units))
 
     def _station_sentences(self) -> list[str]:
         names = present_names(self._round, self._stations) if self._stations else {}
         sentences = []
         for station in self._stations:
-            if station.name != names[station.place_id]:
+            if station.name != names[station.place_id] and not self._round.is_signed:
                 sentences.append(f"{station.name}已改名为{names[station.place_id]}。")
             if station.unit_id != station.place.unit_id:
                 sentences.append(f"{station.name}的所属单位已由{station.unit_name}改为{station.place.unit.name}。")
@@ -73,7 +81,7 @@ class RoundDifferences:
     def fingerprint(self) -> str:
         """Return a digest by which the button shows that the office saw just these differences."""
         paths = [station.place.unit.path for station in self._stations if _has_moved(station)]
-        return hashlib.sha256("\n".join([*self.sentences, *paths]).encode()).hexdigest()[:16]
+        return hashlib.sha256("\n".join([*self.sentences, *paths, *self.figure_changes]).encode()).hexdigest()[:16]
 
     def closed_stations(self, today: date) -> list[Station]:
         """Return the stations that judges still score although their places are no longer in use (停用)."""
@@ -94,7 +102,7 @@ def take_over(round_: Round, *, fingerprint: str, by: Person, at: datetime) -> i
         raise RuleBroken("名单已经签字、公示或者终止，站点和评委不再更正。")
     differences = RoundDifferences(round_)
     if fingerprint != differences.fingerprint:
-        raise RuleBroken("打开这一页以后，站点或者评委又有变动，请看过再办。")
+        raise RuleBroken("打开这一页以后，站点、评委或者系统数据又有变动，请看过再办。")
     if not differences.sentences:
         return 0
     moved = [station for station in stations_with_places(round_) if _has_moved(station)]

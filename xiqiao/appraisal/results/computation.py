@@ -14,6 +14,7 @@ from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.results.explanation import derivation_of
 from xiqiao.appraisal.results.ledger import StationOutcome, digest_of, ledger_of, outcomes_of
 from xiqiao.appraisal.results.lines import lines_of
+from xiqiao.appraisal.results.list_remarks import add_list_remarks
 from xiqiao.appraisal.results.models import Result, ResultSet, SetState
 from xiqiao.appraisal.results.progress import incomplete_sheets, progress_of
 from xiqiao.appraisal.results.queries import results_of, sets_of, valid_set, why_outdated
@@ -61,6 +62,7 @@ def compute_results(round_: Round, reason: str, *, by: Person, at: datetime) -> 
         made_by_name=by.name,
         results=[_result(position, outcome, round_) for position, outcome in enumerate(outcomes, 1)],
     )
+    add_list_remarks(round_, result_set.results)
     db.session.add(result_set)
     db.session.flush()
     audit_log(

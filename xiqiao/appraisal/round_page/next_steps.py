@@ -24,7 +24,7 @@ from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
 from xiqiao.appraisal.settings import SUGGEST_TEAMS_ABOVE
 from xiqiao.appraisal.shared_marks.system_figures import (
     SystemFigure,
-    changes_text,
+    change_lines,
     figures_fingerprint,
     outdated_figures,
 )
@@ -64,6 +64,10 @@ class DueStep(NamedTuple):
 
     text: str
     acts: Sequence[RoundAct] = ()
+    #: The changed 系统数据 that the buttons decide on.
+    figure_changes: Sequence[str] = ()
+    #: True if nothing is left but to sign the list of stars.
+    is_signing: bool = False
 
 
 def next_step(round_: Round, to_review: Sequence[Station]) -> DueStep:
@@ -109,7 +113,7 @@ def _figures_step(round_: Round, figures: Sequence[SystemFigure]) -> DueStep:
         acts.append(act_on(round_, "添加评委", endpoint="panel.appoint"))
     for choice, label in (("new", "按新的数据结束评分"), ("old", "按原来的数据结束评分")):
         acts.append(act_on(round_, label, endpoint="round.move_on", figures=choice, **values))
-    return DueStep(f"评分表已全部提交。系统数据提取以后又有变动：{changes_text(figures)}", acts)
+    return DueStep("评分表已全部提交。系统数据提取以后又有变动：", acts, figure_changes=change_lines(figures))
 
 
 def _count_judges_without_slip(round_: Round) -> int:
@@ -157,7 +161,7 @@ def _reviewing_step(round_: Round) -> DueStep:
         if results and has_outdated_signature(round_, results):
             changes = "，".join(changes_since_signing(round_, results))
             cause = f"星级有变化：{changes}" if changes else "名单在签字以后改动过"
-            return DueStep(f"{cause}。请打印新的名单，重新签字")
+            return DueStep(f"{cause}。请打印新的名单，重新签字", is_signing=True)
         return DueStep("已签字，星级已生效", [RoundAct("现有星级", url_for("star.index"))])
     return _signing_step(round_, results)
 
@@ -184,7 +188,7 @@ def _signing_step(round_: Round, results: ResultSet | None) -> DueStep:
         text = f"{first_five(line.name for line in to_decide)}要由评审会定星级"
         return DueStep(text, [RoundAct(f"定{first_line.name}的星级", url)] if may("keep_review", round_) else [])
     if not is_in_notice:
-        return DueStep("星级名单待评委签字")
+        return DueStep("星级名单待评委签字", is_signing=True)
     reasons = step_blockers(round_, today())
     return _blocked_step(round_, reasons) if reasons else DueStep(TownText("公示期满，请登记镇党委会议纪要"))
 
