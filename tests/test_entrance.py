@@ -53,7 +53,7 @@ def test_real_installation_offers_no_sample_minutes(visitor):
 
 
 def test_record_made_from_the_sample_minutes_can_be_submitted(demonstration, visitor):
-    feng = Clerk(visitor("feng"), "/meetings/new").press("填入一份示例记录").tick("支部党员大会").press("开始记录")
+    feng = Clerk(visitor("feng"), "/meetings/new").press("填入一份示例记录").press("开始记录")
     feng.press("东一党群服务站", "place").press("温家兴", "chair").press("冯月好", "recorder")
     absentee = feng.tree.xpath("//label[small='因病']/text()")[0].strip()
     feng.absent(absentee).press("1 人").press("记为党员大会决议", subject="装路灯").press("记入任务").press(

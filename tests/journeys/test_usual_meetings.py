@@ -122,10 +122,9 @@ def test_record_can_be_created_from_pasted_minutes_and_photographs(walker, house
     answer(feng, "ask-place", "活动安排的地点")
     answer(feng, "ask-chair", "温家兴")
     answer(feng, "ask-recorder", "冯月好")
-    feng.press("2 人")
-    for name in ("关树根", "潘秀珍"):
-        feng.page.locator("#attendance label.suggested", has_text=name).click()
-    feng.waits_for(feng.page.locator("#attendance.done"))
+    feng.press("都对，记入这 1 项")
+    feng.page.get_by_role("group", name="潘秀珍：").get_by_text("公出", exact=True).click()
+    expect(feng.page.locator("#absences-answer .saved")).to_be_visible()
     feng.fill("表决事项", "晒谷场的改建方案")
     assert proposals.first.locator("b").evaluate("figures => figures.getClientRects().length") == 1
     for left, words in ((2, "记为党员大会决议"), (1, "记入任务"), (0, "记入任务")):
@@ -143,7 +142,7 @@ def test_record_can_be_created_from_pasted_minutes_and_photographs(walker, house
     assert house.ask(select(Task.owner_name).order_by(Task.id)) == ["冯月好", "罗耀祥"]
 
 
-def test_recording_a_simple_meeting_takes_nine_clicks_and_no_typing(walker):
+def test_recording_a_simple_meeting_takes_seven_clicks_and_no_typing(walker):
     feng = walker("feng").open("/")
     feng.follow("记录会议", within="#main")
     expect(feng.field("原文")).to_be_focused()
@@ -155,14 +154,10 @@ def test_recording_a_simple_meeting_takes_nine_clicks_and_no_typing(walker):
     feng.press("开始记录")
     feng.arrives("支部党员大会")
     feng.step("questions")
-    for question, words in (
-        ("ask-place", "东一祠堂"),
-        ("ask-chair", "温家兴"),
-        ("ask-recorder", "冯月好"),
-        ("attendance", "0 人"),
-        ("voting", "都没有"),
-    ):
-        answer(feng, question, words)
+    feng.press("都对，记入这 3 项")
+    feng.waits_for(feng.page.locator("#ask-place.done"))
+    answer(feng, "attendance", "0 人")
+    answer(feng, "voting", "都没有")
     feng.step("ready")
     feng.press("提交主持人确认")
     feng.sees("待温家兴确认")
@@ -189,8 +184,14 @@ def test_recorder_can_mark_twelve_of_fifty_members_absent_on_a_phone(walker, hou
     feng.press("开始记录")
     feng.arrives("支部党员大会")
     feng.step("questions")
-    answer(feng, "ask-place", "祠堂")
-    answer(feng, "ask-chair", "温家兴")
+    for row, count in (("主持人", 2), ("出席情况", 1)):
+        feng.follow(f"修改 {row}")
+        feng.sees(f"原文写明的 {count} 项")
+    feng.press("都对，记入这 1 项")
+    feng.waits_for(feng.page.locator("#ask-place.done"))
+    feng.page.locator("#ask-chair summary").click()
+    feng.fill("其他主持人", "温家兴")
+    answer(feng, "ask-chair", "确定")
     answer(feng, "ask-recorder", "冯月好")
     feng.page.get_by_text("勾选缺席人员").click()
     for name in names[:12]:
@@ -219,6 +220,7 @@ def test_new_meeting_form_reads_a_word_file_and_keeps_photographs_after_an_error
     feng = walker("feng").open("/meetings/new")
     feng.page.locator("#file").set_input_files({"name": "记录.docx", "mimeType": DOCX, "buffer": content.getvalue()})
     feng.sees("2026年10月20日（周二）")
+    expect(feng.page.locator("#days")).to_be_hidden()
     feng.page.get_by_text("支部党员大会", exact=True).click()
     feng.press("开始记录")
     feng.arrives("支部党员大会")

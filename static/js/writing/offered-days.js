@@ -29,4 +29,14 @@ window.xiqiao.behaviour('offered-days', (offers) => {
     choose(offers.dataset.proposal);
     fields.filled_day.value = fields.day.value;
   }
+
+  /* There is nothing to choose while the fields hold the only day of the text. */
+  const begin = offers.closest('#begin');
+  const daysOfText = offers.querySelectorAll('button:not(.usual)');
+  const update = () => {
+    const value = [fields.day, fields.starts, fields.ends].map((field) => field.value).join(' ').trim();
+    begin.classList.toggle('follows-text', daysOfText.length === 1 && daysOfText[0].value === value);
+  };
+  begin.oninput = update; /* This replaces the handler of the previous offers. */
+  update();
 });

@@ -47,7 +47,7 @@ def test_recording_a_meeting_with_the_usual_absentees_takes_at_most_ten_clicks(v
     feng = Clerk(visitor("feng"), "/").press("记录会议").paste(f"{head}地点：祠堂\n商量修路。").tick("支部党员大会")
     if not states_day:
         feng.press("", "days")
-    feng.press("开始记录").press("祠堂", "place").press("温家兴", "chair").press("冯月好", "recorder")
+    feng.press("开始记录").press("都对").press("温家兴", "chair").press("冯月好", "recorder")
     feng.press("同上次：缺席 12 人").press("都没有").press("提交主持人确认")
     assert ("待主持人确认" in feng.page, feng.clicks) == (True, clicks)
     assert in_db(lambda: absences(2)) == absent

@@ -166,7 +166,7 @@ def test_record_with_an_earlier_layout_is_printed_as_it_was_signed(visitor, in_d
 def test_record_submitted_before_the_upgrade_is_checked_only_if_it_is_returned(visitor, in_db):
     with in_db:
         meeting = awaiting("东一")
-        meeting.sitting.items[-1].text = "何炳坤请假。"
+        meeting.sitting.items[-1].text = "赞成7票，反对1票。"
         meeting.answers = None
     wen = Clerk(visitor("wen"), "/meetings/1/confirmation")
     assert wen.red_buttons == ["确认定稿"]

@@ -35,7 +35,7 @@ def test_date_in_pasted_minutes_is_prefilled_only_if_it_has_a_year(feng, written
     assert (feng.value("day"), offered_days(feng)) == (filled, offered)
 
 
-@pytest.mark.parametrize("typed", ["1月8日", "1.8", "一月八日"])
+@pytest.mark.parametrize("typed", ["1月8日", "1.8", "0108", "一月八日"])
 def test_date_typed_without_a_year_offers_this_year_and_last_year(feng, in_db, typed):
     feng.press("开始记录", day=typed)
     assert "是哪一年开的？" in feng.page

@@ -15,7 +15,7 @@ def test_vote_form_shows_the_fields_of_the_chosen_decision(feng):
     for decision, names in (
         ("admission", "method person_name introducers written written_against written_abstained"),
         ("extension", "method member_id introducers written written_against written_abstained"),
-        ("election", "method seats candidates in_favour against abstained"),
+        ("election", "method seats candidates in_favour against abstained not_voting"),
         ("villagers", "entitled present"),
     ):
         assert fields_of(feng.open(url(decision))).keys() ^ common == set(names.split()), decision

@@ -84,6 +84,9 @@ def test_final_paper_names_the_members_left_out_of_the_election(election):
     election.press("登记纸质签字").press("登记签字并定稿").open("/meetings/1/documents/print")
     assert "黄国权：外出务工；本次大会在选举前通过，选举时不计入应到" in election.page
     assert election.page.html.count("选举时不计入应到") == 1
+    for page in (election.page, election.visitor.open("/meetings/1/documents/votes/1")):
+        assert "关树根、黄国权" in page, "the register has left out the first"
+    assert "卧床" not in page
 
 
 @pytest.mark.parametrize(
@@ -125,3 +128,30 @@ def test_committee_record_asks_the_user_to_register_the_newly_elected_committee(
     feng.press("登记换届")
     assert (feng.value("secretary"), feng.value("committee_member")) == ("", "郭美玲、温家兴")
     assert "名册有变化：加入郭美玲；去掉罗耀祥" in register(feng).page
+
+
+def test_one_ballot_for_both_officers_leads_to_both_posts(election, visitor, in_db):
+    leave_out(election, "黄国权")
+    election.press("登记纸质签字").press("登记签字并定稿")
+    register(election.press("郭美玲、李丽华、温家兴当选"))
+    text = (
+        f"时间：{DAY}\n地点：村部\n主持人：郭美玲\n记录人：李丽华\n应到3人，实到3人。\n"
+        "一、以无记名投票方式等额选举书记、副书记。郭美玲得3票，当选书记；温家兴得3票，当选副书记。"
+    )
+    feng = Clerk(visitor("feng"), "/meetings/new").paste(text).tick("支委会").press("开始记录").press("都对")
+    feng.press("填写", "voting").press("保存表决", seats="2", candidates="郭美玲 3\n温家兴 3")
+    feng.press("此外都没有").press("登记纸质签字").press("登记签字并定稿")
+    for name, kind in (("郭美玲", "secretary"), ("温家兴", "deputy_secretary")):
+        register(feng.open("/meetings/2").press(f"{name}当选"), kind=kind)
+    assert {("郭美玲", "书记"), ("温家兴", "副书记")} <= posts(in_db)
+    assert not [offer for offer in feng.open("/meetings/2").offers() if "登记任职" in offer]
+
+
+def test_refusal_names_the_member_who_voted_although_left_out(visitor, in_db):
+    feng = begun(visitor, "left-out-member-votes", "换届选举", "温家兴").press("0 人", "attendance")
+    assert "8 人。关树根到会了，但登记为" in feng.press("填写", "voting").press("保存表决").page
+    feng.open("/meetings/1/minutes").press("更正登记：关树根").press(
+        ("保存", "更正"), until="2026-12-23", reason="已能到会"
+    )
+    feng.press("重新核对名册").open("/meetings/1/minutes").press(("记入表决", "记为"), "voting")
+    assert in_db(lambda: (loaded(1).votes[0].present, loaded(1).votes[0].issued)) == (9, 9)

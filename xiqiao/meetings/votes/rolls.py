@@ -10,6 +10,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.times.times_of_day import clock_of
 from xiqiao.meetings.attendance.models import Attendance
 from xiqiao.meetings.votes.notation import Body, VotingRule
+from xiqiao.members.rolls import RollStanding
 
 #: Member id and name of each person.
 People = tuple[tuple[int, str], ...]
@@ -61,6 +62,12 @@ def may_vote(line: Attendance, rule: VotingRule) -> bool:
     if rule.is_election:
         return line.is_entitled_to_elect
     return line.is_entitled and not (rule.is_admission and line.is_left_out_of_admissions)
+
+
+def left_out_people(lines: Sequence[Attendance], rule: VotingRule) -> list[Attendance]:
+    """Return the 正式党员 whom 不计入应到会人数 keeps out of such a vote, by the register or by this meeting."""
+    members = (line for line in lines if line.standing is RollStanding.FULL and rule.body is not Body.OTHERS)
+    return [line for line in members if (line.is_entitled or not line.is_expected) and not may_vote(line, rule)]
 
 
 def is_counted(line: Attendance, rule: VotingRule) -> bool:

@@ -4,6 +4,7 @@ The register has the ground and the consent of the 上级党组织. The record h
 approved it before it voted.
 """
 
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import NamedTuple
 
@@ -19,10 +20,11 @@ from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.records.roll_refresh import refresh_roll
 from xiqiao.meetings.votes.actions import recount_vote
 from xiqiao.meetings.votes.results import has_attendance_changed
+from xiqiao.meetings.votes.rolls import left_out_people
 from xiqiao.meetings.votes.rules import ELECTION, rule_at
 from xiqiao.meetings.votes.voting import Figures, find_quorum
 from xiqiao.meetings.workflow.next_steps import decision_basis
-from xiqiao.members.facts import FactKind, valid_facts
+from xiqiao.members.facts import FactKind, fact_in_force, valid_facts
 from xiqiao.members.register.fact_queries import facts_by_member, facts_of
 from xiqiao.members.rolls import ground_awaiting_approval
 
@@ -45,6 +47,8 @@ class LeftOutQuestion(NamedTuple):
     #: Sentence about the missing quorum; "" if enough people came.
     shortfall: str
     absentees: list[Absentee]
+    #: People who came although the register leaves them out: name, and address of that entry or "".
+    attendees: tuple[tuple[str, str], ...] = ()
 
 
 def left_out_question(meeting: Meeting) -> LeftOutQuestion | None:
@@ -64,7 +68,18 @@ def left_out_question(meeting: Meeting) -> LeftOutQuestion | None:
     shortfall = _shortfall_text(meeting)
     absentees = _absentees(meeting, lines)
     is_asked = any(shortfall or absentee.ground for absentee in absentees)
-    return LeftOutQuestion(shortfall, absentees) if is_asked else None
+    attendees = tuple(_left_out_attendees(meeting))
+    return LeftOutQuestion(shortfall, absentees if is_asked else [], attendees) if is_asked or attendees else None
+
+
+def _left_out_attendees(meeting: Meeting) -> Iterator[tuple[str, str]]:
+    for line in left_out_people(meeting.attendance, rule_at(meeting, ELECTION).rule):
+        if line.was_there and line.member_id not in (meeting.left_out_ids or ()):
+            entry = fact_in_force(valid_facts(facts_of(line.member_id)), FactKind.LEFT_OUT, meeting.day)
+            if entry:
+                back = url_for("minutes.edit", meeting_id=meeting.id, _anchor="finish")
+                url = url_for("member_fact.correct", member_id=line.member_id, fact_id=entry.id, next=back)
+                yield line.name, url if may("enrol_member", meeting.unit) else ""
 
 
 def _shortfall_text(meeting: Meeting) -> str:
