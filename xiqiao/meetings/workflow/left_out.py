@@ -75,8 +75,8 @@ def left_out_question(meeting: Meeting) -> LeftOutQuestion | None:
 def _left_out_attendees(meeting: Meeting) -> Iterator[tuple[str, str]]:
     for line in left_out_people(meeting.attendance, rule_at(meeting, ELECTION).rule):
         if line.was_there and line.member_id not in (meeting.left_out_ids or ()):
-            entry = fact_in_force(valid_facts(facts_of(line.member_id)), FactKind.LEFT_OUT, meeting.day)
-            if entry:
+            entries = valid_facts(facts_of(line.member_id), FactKind.LEFT_OUT)
+            if entry := next((entry for entry in entries if fact_in_force([entry], entry.kind, meeting.day)), None):
                 back = url_for("minutes.edit", meeting_id=meeting.id, _anchor="finish")
                 url = url_for("member_fact.correct", member_id=line.member_id, fact_id=entry.id, next=back)
                 yield line.name, url if may("enrol_member", meeting.unit) else ""
