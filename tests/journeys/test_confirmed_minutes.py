@@ -92,7 +92,9 @@ def test_press_does_not_confirm_a_summary_that_its_own_autosave_changed(walker, 
     feng.page.locator("#item1-text").evaluate("""text => {
       text.value = text.value.replace('温家兴', '罗耀祥');
       text.dispatchEvent(new Event('input', {bubbles: true}));
-      document.querySelector('#stated .primary').click();
+      const button = document.querySelector('#stated .primary');
+      button.focus();
+      button.click();
     }""")
     expect(feng.page.locator("#stated")).to_contain_text("罗耀祥")
     press(feng, "都没有")
