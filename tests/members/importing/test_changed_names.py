@@ -13,6 +13,7 @@ from xiqiao.organisation.models import BEGINNING, Unit
 from xiqiao.organisation.queries import states_of
 
 FIRST, SECOND, GARDEN, LAKE = (f"中共西樵镇枫林社区{name}支部委员会" for name in ("第一", "第二", "翠湖花园", "湖畔"))
+JOINT = "中共西樵镇枫林社区联合支部委员会"
 NAMES = ("黄永玲", "田启明", "龙大川", "卞守义", "甄秀兰")
 
 
@@ -96,6 +97,23 @@ def test_founding_instead_of_renaming_leads_to_the_end_of_the_emptied_branch(lin
     answered_page(lin, path, unit_0=MOVE)
     assert f"/units/{branch_id}/end" in confirmed_page(lin, path)
     assert in_db(history) == [(GARDEN, BEGINNING, None)]
+
+
+def test_branches_can_merge_into_a_joint_branch_that_is_named_after_their_community(lin, in_db, branch_id):
+    content = roster(*[JOINT] * 4, first=JOINT)
+    path = uploaded(lin, content)
+    assert "按名册日期转接" in answered_page(lin, path)
+    answered_page(lin, path, unit_0=MOVE)
+    confirmed_page(lin, path)
+    with in_db:
+        assert (branch().short_name, branch().parent_id) == ("枫林社区联合支部", unit("枫林社区").id)
+        assert branch().id != branch_id
+    assert "系统里都有了" in lin.open(uploaded(lin, content))
+
+
+def test_branch_renamed_to_a_joint_branch_does_not_take_the_short_name_of_its_community(lin, in_db, branch_id):
+    imported(lin, roster(*[JOINT] * 4))
+    assert in_db(lambda: (branch().id, branch().short_name)) == (branch_id, "枫林社区联合支部")
 
 
 def test_only_one_part_of_a_split_branch_can_continue_it(lin, in_db, branch_id):
