@@ -82,7 +82,7 @@ def test_total_of_108_out_of_120_is_scaled_to_90_in_results_and_papers(lin, visi
     lin.fill_in("/rounds/1", "/rounds/1/signing")
     assert in_db(scores) == [("90.00", 5), ("90.00", 5), ("100.00", 5)]
     assert in_db(recount_difference) is None
-    assert "合计 108 分" in visitor("judge-a").open("/sheets/1")
+    assert "合计 108 分</strong>，满分 120" in visitor("judge-a").open("/sheets/1")
     paper = words_of(lin.client.get("/rounds/1/feedback.docx").data)
     assert paper.count("评委打分 108 ÷ 120 × 100\n100\n90\n") == 2
     assert "尾差" not in paper
