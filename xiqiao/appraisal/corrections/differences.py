@@ -4,7 +4,6 @@ A station's unit decides who reads its results, who is recused and whose 系统�
 places, so a changed unit never reaches the round by itself.
 """
 
-import hashlib
 from collections.abc import Sequence
 from datetime import date, datetime
 
@@ -26,6 +25,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.text.fingerprints import text_fingerprint
 from xiqiao.organisation.models import Unit, first_level_of
 from xiqiao.resources.models import Place
 
@@ -81,7 +81,7 @@ class RoundDifferences:
     def fingerprint(self) -> str:
         """Return a digest by which the button shows that the office saw just these differences."""
         paths = [station.place.unit.path for station in self._stations if _has_moved(station)]
-        return hashlib.sha256("\n".join([*self.sentences, *paths, *self.figure_changes]).encode()).hexdigest()[:16]
+        return text_fingerprint("\n".join([*self.sentences, *paths, *self.figure_changes]))
 
     def closed_stations(self, today: date) -> list[Station]:
         """Return the stations that judges still score although their places are no longer in use (停用)."""
