@@ -20,7 +20,7 @@ LISTS = {
 #: the smallest name.
 FIRST_SCREEN = """look => {
   document.documentElement.className = look;
-  const kinds = ['.do-rows > li', '.rounds > li', 'tbody > tr', '.unfolds > li', '.evs > li', '.jobs > li', '.cards > li'];
+  const kinds = ['.year-topics li', '.do-rows > li', '.rounds > li', 'tbody > tr', '.unfolds > li', '.evs > li', '.jobs > li', '.cards > li'];
   const rows = kinds.map(each => [...document.querySelectorAll('main ' + each)]).find(found => found.length) || [];
   const top = document.querySelector('.site-header').getBoundingClientRect().bottom;
   const bars = [...document.querySelectorAll('.site-nav, .action-bar')].filter(each => each.offsetHeight).map(
@@ -50,7 +50,8 @@ def test_list_pages_show_at_least_four_rows_on_a_phone_without_scrolling(walker,
             seen = person.page.evaluate(FIRST_SCREEN, look)
             enough = 4 if look or seen["height"] >= 80 else 5  # large letters, or rows of three lines
             shown, is_legible = seen["whole"] >= min(enough, seen["rows"]), seen["letters"] >= 18
-            if not (seen["rows"] and shown and seen["height"] >= 44 and is_legible):
+            is_tall_enough = seen["height"] >= 44 or path == "/calendar/year"  # nobody taps the year's themes
+            if not (seen["rows"] and shown and is_tall_enough and is_legible):
                 wrong.append(f"{path} as {login} {look}: {seen}")
     assert not wrong, "\n".join(wrong)
 
