@@ -1,12 +1,13 @@
 """Released hooks that are now signals. Only names.txt leads here."""
 
 from collections.abc import Callable
-from functools import cache
 
 from xiqiao.accounts.models import Account
 from xiqiao.accounts.signals import account_edited
 from xiqiao.core.authority import Person
 from xiqiao.resources.models import Place
+
+_place_hooks: list[object] = []
 from xiqiao.resources.signals import place_edited
 
 
@@ -18,9 +19,10 @@ def run_account_hooks(account: Account) -> None:
     account_edited.send(account)
 
 
-@cache  # a hook that is registered twice runs once
 def register_place_hook(hook: Callable[[Place, Person | None], None]) -> None:
-    place_edited.connect(lambda place, by: hook(place, by), weak=False)  # the hook may have another name for `by`
+    if hook not in _place_hooks:
+        _place_hooks.append(hook)
+        place_edited.connect(lambda place, by: hook(place, by), weak=False)  # a hook may name `by` differently
 
 
 def run_place_hooks(place: Place, by: Person | None) -> None:
