@@ -17,8 +17,10 @@ from tests.clock import BROWSER_SCRIPT
 from tests.ports import free_port
 from xiqiao.config import ROOT
 
-PHONE = {"width": 360, "height": 640}
+PHONE = {"width": 360, "height": 676}
 DESKTOP = {"width": 1280, "height": 720}
+#: A notice has its link only if phones can reach the server. The pictures open such links on the demo itself.
+PUBLIC_URL = "https://huodong.example/"
 
 
 @contextmanager
@@ -27,6 +29,7 @@ def demonstration() -> Iterator[str]:
     inherited = {name: value for name, value in os.environ.items() if name not in ("SIZE", "DEMO", "DATABASE_URL")}
     with tempfile.TemporaryDirectory() as folder:
         environment = inherited | {"XIQIAO_INSTANCE": folder, "HOST": "127.0.0.1", "PORT": str(free_port())}
+        environment["XIQIAO_PUBLIC_URL"] = PUBLIC_URL
         command = [sys.executable, "-m", "xiqiao.launch"]
         with subprocess.Popen(command, cwd=ROOT, env=environment, stdout=subprocess.PIPE, encoding="utf-8") as launcher:
             try:
@@ -35,9 +38,9 @@ def demonstration() -> Iterator[str]:
                 launcher.terminate()
 
 
-def photograph(page: Page, file: Path) -> None:
+def photograph(page: Page, file: Path, *, full_page: bool = False) -> None:
     page.wait_for_load_state("networkidle")
-    page.screenshot(path=file)
+    page.screenshot(path=file, full_page=full_page)
 
 
 @contextmanager
@@ -60,10 +63,25 @@ def press(page: Page, label: str) -> None:
     page.get_by_role("button", name=re.compile(f"^{label}")).click()
 
 
+def open_next_notice(browser: Browser, address: str, phone: Page) -> None:
+    """Sign the member out, let his phone remember his card, and open the link in the notice of his next event."""
+    event_path = phone.locator("main a[href^='/calendar/events/']").first.get_attribute("href")
+    with behind_door(browser, address, "Clerk:") as page:
+        page.goto(f"{address}{event_path[1:]}/text")
+        notice_url = re.search(rf"{PUBLIC_URL}p/\w+", page.content())[0]
+        page.goto(f"{address}members/3/card")
+        card_url = page.locator("#card-url").inner_text()
+    phone.context.clear_cookies()
+    phone.goto(card_url.replace(PUBLIC_URL, address))
+    press(phone, "我是何炳坤，记住我")
+    phone.get_by_text("这部手机不再记住我").wait_for(state="attached")
+    phone.goto(notice_url.replace(PUBLIC_URL, address))
+
+
 def take_pictures(browser: Browser, address: str, folder: Path) -> None:
     """Do each job behind its door, and save the pictures. Raises an error of Playwright if a job cannot be done."""
     with behind_door(browser, address, "Office:", DESKTOP) as page:
-        photograph(page, folder / "stars.png")
+        photograph(page, folder / "stars.png", full_page=True)
     with behind_door(browser, address, "Judge:") as page:
         page.locator("b:visible", has_text="12 / 15").wait_for()
         photograph(page, folder / "sheet.png")
@@ -76,10 +94,18 @@ def take_pictures(browser: Browser, address: str, folder: Path) -> None:
         page.get_by_text("计票依据").wait_for()
         press(page, "没有其他表决")
         page.get_by_role("link", name="登记纸质签字").wait_for()
-        page.locator("#marked p", has_text="经举手").evaluate("line => line.scrollIntoView()")
-        page.get_by_role("heading", name="表决", exact=True).first.evaluate("row => row.scrollIntoView()")
+        page.goto(f"{address}meetings/new")
+        press(page, "填入一份示例记录")
+        page.locator("[name=kinds]:checked").wait_for(state="attached")
+        press(page, "开始记录")
+        page.get_by_role("button", name="都对").wait_for()
+        page.reload()  # drops the flash message
+        page.locator("#marked p", has_text="地点").evaluate("line => line.scrollIntoView()")
+        page.locator("#marked").evaluate("text => text.scrollBy(0, -9)")  # the edge falls between two lines
+        page.evaluate("scrollTo(0, document.querySelector('.site-header').offsetHeight)")
         photograph(page, folder / "record.png")
     with behind_door(browser, address, "Member:") as page:
+        open_next_notice(browser, address, page)
         photograph(page, folder / "member.png")
         press(page, "参加")
         page.get_by_text("✓ 已回复参加").wait_for()
