@@ -7,7 +7,9 @@ import pytest
 from tests.appraisal.corrections.helpers import ADVANCE, ROUND, TAKE_OVER, edit_place
 from tests.appraisal.rounds.helpers import FIGURES, all_submitted, indicator, loaded, loaded_station, office, scoring
 from tests.appraisal.short import scores
+from tests.cast import unit
 from tests.log import logged
+from tests.organisation.helpers import change
 from xiqiao.appraisal.shared_marks.actions import correct_mark
 from xiqiao.appraisal.sheets.queries import shared_marks
 
@@ -60,6 +62,11 @@ def test_closing_keeps_the_marks_of_judges_and_a_figure_whose_data_are_gone(lin,
     assert re.search("结束以后.*还能改.*不能再改.*结束评分并计算星级", page.words)
     lin.submit(page, ADVANCE, status=303)
     assert in_db(points) == ["83.50", "83.50", "93.50"]
+
+
+def test_rows_above_the_closing_button_use_the_wording_of_a_subdistrict(lin, in_db):
+    in_db(lambda: change(unit("西樵镇"), short_name="白沙街道"))
+    assert "街道领导和纪检看得到" in lin.open(ROUND)
 
 
 def test_drawing_again_replaces_marks_only_from_a_page_that_named_them(lin, in_db):
