@@ -53,6 +53,8 @@ def blank_sheets(round_: Round, *, judge_id: int | None, station_id: int | None)
                     if not opened_ids or indicator.id in opened_ids
                 ]
                 sheets.append(BlankSheet(PaperSheet(station, judge, sheet, all_copies=()), lines))
+    if not round_.switches.scores:  # only returned sheets can still be typed
+        sheets = [blank for blank in sheets if blank.paper.sheet] or sheets
     if not sheets:  # worded for the usual cause, a filter by judge and station
         raise RuleBroken("这位评委在这个站点不打分（回避、未到站或由别的组评），没有评分表。")
     if len(sheets) > MOST_SHEETS:
