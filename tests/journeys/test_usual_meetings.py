@@ -249,3 +249,11 @@ def test_question_about_self_criticism_can_be_answered_after_adding_a_photograph
     feng.page.locator("#criticism").get_by_role("button", name="没有").click()
     expect(feng.page.locator("#criticism.done")).to_contain_text("没有")
     feng.step("answered")
+
+
+def test_start_button_stays_on_the_screen_if_the_text_has_many_days(walker):
+    feng = walker("feng").open("/meetings/new")
+    feng.page.set_viewport_size({"width": 1280, "height": 720})
+    feng.field("原文").fill("时间：2026年5月8日9:00\n一、她3月2日申请，3月20日谈话，4月25日得到推荐。")
+    feng.sees("4月25日（")
+    expect(feng.page.get_by_role("button", name="开始记录")).to_be_in_viewport(ratio=1)
