@@ -10,7 +10,7 @@ from xiqiao.meetings.reading import marks
 from xiqiao.meetings.reading.formatted_text import blocks_of
 from xiqiao.meetings.reading.pasted_headings import HEADING
 
-_LABEL = re.compile(r"(?:会议|活动|授课)?(时间|地点|主持人?|记录人?|授课人)\s*[:：]")
+_LABEL = re.compile(rf"{marks.LABEL_PREFIX}(时间|地点|主持人?|记录人?|授课人)\s*[:：]")
 _ROW_LABELS = {"主持": "主持人", "记录": "记录人"}
 
 
