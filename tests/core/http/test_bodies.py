@@ -91,7 +91,8 @@ def test_anonymous_post_never_takes_the_write_lock(app, slip, judge, visitor, st
 def test_post_views_of_the_public_server_have_a_find_by_code_attribute(app):
     endpoints = {rule.endpoint for rule in app.url_map.iter_rules() if "POST" in rule.methods}
     public = {endpoint for endpoint in endpoints if is_outward_endpoint(app, endpoint)}
-    assert {name for name in public if not hasattr(app.view_functions[name], "find_by_code")} == {"home.set_appearance"}
+    only_set_cookies = {"home.set_appearance", "announcement_schedule.remember"}
+    assert {name for name in public if not hasattr(app.view_functions[name], "find_by_code")} == only_set_cookies
 
 
 def test_large_anonymous_request_body_is_refused_unread(slip, visitor):
