@@ -20,7 +20,7 @@ from xiqiao.core.db import db
 from xiqiao.serving import SIGNALS, on_stop_signal, serve_until
 
 #: Beside a job, a page waits this long for the interpreter lock after each row that it reads. The default is 0.005.
-_SWITCH_SECONDS = 0.0005
+_SWITCH_SECONDS = 0.0002
 #: Time that a job gets to finish after a stop signal. If it is cut off, it runs again after the next start.
 _GRACE_SECONDS = 15
 
