@@ -6,9 +6,9 @@ from xiqiao.accounts.models import Account
 from xiqiao.accounts.signals import account_edited
 from xiqiao.core.authority import Person
 from xiqiao.resources.models import Place
+from xiqiao.resources.signals import place_edited
 
 _place_hooks: list[object] = []
-from xiqiao.resources.signals import place_edited
 
 
 def register_account_hook(hook: Callable[[Account], None]) -> None:
