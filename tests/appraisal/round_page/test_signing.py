@@ -1,4 +1,4 @@
-"""What the office reads before and after it signs the list of stars."""
+"""Contents of the round page before and after the list of stars is signed."""
 
 import re
 
