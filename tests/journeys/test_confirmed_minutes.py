@@ -52,7 +52,7 @@ def test_committee_meeting_with_three_tasks_takes_seventeen_clicks(walker, house
     feng.step("ready")
     feng.press("提交主持人确认")
     feng.press("记录无误")
-    feng.sees("各处都已核对")
+    feng.sees("没有待核对的地方")
     feng.press("提交主持人确认")
     feng.sees("待温家兴确认")
     assert house.ask(select(Task.owner_name).order_by(Task.id)) == ["李丽华", "冯月好", "罗耀祥"]

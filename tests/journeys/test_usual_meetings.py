@@ -203,7 +203,7 @@ def test_recorder_can_mark_twelve_of_fifty_members_absent_on_a_phone(walker, hou
     feng.arrives("提交前核对")
     feng.step("check")
     feng.press("记录无误")
-    feng.sees("各处都已核对")
+    feng.sees("没有待核对的地方")
     feng.press("提交主持人确认")
     feng.sees("待温家兴确认")
     wen = walker("wen", size=PHONE).open("/meetings/1/confirmation")

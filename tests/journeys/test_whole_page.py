@@ -106,7 +106,7 @@ def test_meeting_record_is_not_submitted_while_a_vote_or_task_is_unsaved(feng, s
     feng.step("vote-unanswered")
     assert stored(lambda meeting: (meeting.state, "赞成1票" in texts(meeting)[-1])) == (MeetingState.DRAFT, True)
     feng.press("记录无误")
-    feng.sees("各处都已核对")
+    feng.sees("没有待核对的地方")
     feng.press("提交主持人确认")
     feng.sees("已提交")
 
