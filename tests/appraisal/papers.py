@@ -1,5 +1,8 @@
 """Score sheets as forms and on paper, and clerks who type them."""
 
+from decimal import Decimal
+from unittest.mock import patch
+
 from tests.appraisal.rounds.helpers import judge_of, loaded, office
 from tests.cast import unit
 from xiqiao.accounts.grants.actions import give_grant
@@ -29,6 +32,14 @@ def copied(station, judge, clerk, entries=None, reason="门牌缺失") -> PaperS
     given = {int(number): MarkEntry(entry, reason) for number, entry in (FULL | (entries or {})).items()}
     assert enter_paper(paper, given, drawn_from=paper.number, **office(clerk)) == {}
     return paper_of(station, judge)
+
+
+def unchecked_deductions():
+    """Accept deductions above the full points meanwhile, as earlier releases did."""
+    return patch(
+        "xiqiao.appraisal.rubrics.entries._points_after_deduction",
+        lambda scale, deduction: max(Decimal(0), scale.most - deduction),
+    )
 
 
 def another_clerk(login: str) -> Account:

@@ -3,10 +3,15 @@
 from playwright.sync_api import expect
 from sqlalchemy import select
 
+from tests.appraisal.papers import unchecked_deductions
+from tests.appraisal.rounds.helpers import at_hand, judge_of, office
 from tests.appraisal.rubric_files.helpers import read_lines
 from tests.journeys.browser_user import PHONE
 from tests.journeys.judging import calm, card, hands_in, line, marks_of, prepare, tap
+from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, enter_mark
 from xiqiao.appraisal.sheets.models import Mark
+from xiqiao.core.clock import now
+from xiqiao.core.db import db
 
 CRITERIA = ("每处扣1分", "好得10分，较好得7分，差得0分", "没有事故得10分，否则不得分", "每次得5分", "酌情给分")
 
@@ -45,6 +50,51 @@ def test_custom_points_can_be_entered_offline(walker, house):
     hands_in(gu)
     assert marks_of(house.app) == {"甲": "0", "乙": "得8.25分", "丙": "是", "丁": "得2分", "戊": "得9.9分"}
     assert float(sum(house.ask(select(Mark.points).where(Mark.is_current)))) == 90.15
+
+
+def test_figure_above_the_full_points_is_refused_offline_but_a_stored_one_counts(walker, house):
+    prepare(house.app, *read_lines(("甲", 30, "每处扣0.5分"), ("乙", 40, "每处扣0.5分"), ("丙", 30, "酌情给分")))
+    with house.app.app_context(), unchecked_deductions():
+        round_, (station,) = at_hand(1, [1])
+        sheet = begin_sheet(station, judge_of(round_, "gu"), at=now())
+        enter_mark(sheet, round_.rubric.indicators[1], MarkEntry("45", "都没有"), **office("gu"))
+        db.session.commit()
+    gu = walker("gu", size=PHONE).open("/sheets/day#s1")
+    line(gu, "已保存")
+    expect(card(gu, "乙").locator("[data-entry]")).to_have_value("45")
+    with gu.without_network():
+        for title, refusal in (("甲", "扣分不能超过满分 30 分，扣完填 30"), ("丙", "满分 30 分，不能超过")):
+            card(gu, title).locator("[data-entry]").fill("35")
+            expect(card(gu, title).locator("[data-state]")).to_have_text(refusal)
+        expect(gu.page.locator(".tally:visible")).to_have_text("1 / 3 0 / 100 分")
+        gu.follow("下一未评项")
+        expect(gu.page.locator("[data-card]:focus")).not_to_have_css("background-color", "rgba(0, 0, 0, 0)")
+        gu.look("too-much")
+        tap(gu, "甲", "不扣")
+        tap(gu, "丙", "满分")
+    line(gu, "已保存")
+    calm(gu)
+    hands_in(gu)
+    assert marks_of(house.app) == {"甲": "0", "乙": "45", "丙": "30"}
+
+
+def test_queued_deduction_above_the_full_points_stays_at_its_line_for_correction(walker, house):
+    prepare(house.app, *read_lines(("甲", 30, "每处扣0.5分"), ("乙", 70, "每处扣0.5分")))
+    gu = walker("gu", size=PHONE).open("/sheets/day#s1")
+    line(gu, "已保存")
+    field = card(gu, "甲").locator("[data-entry]")
+    with gu.without_network():
+        card(gu, "甲").evaluate("card => card.setAttribute('data-stored', '35')")  # an earlier page queued it
+        field.fill("35")
+        line(gu, "待上传 1")
+    expect(card(gu, "甲").locator("[data-state]")).to_contain_text("扣完填 30")
+    gu.page.reload()
+    expect(card(gu, "甲").locator("[data-state]")).to_contain_text("扣完填 30")
+    expect(field).to_have_value("35")
+    field.fill("3.5")
+    line(gu, "已保存")
+    calm(gu)
+    assert marks_of(house.app) == {"甲": "3.5"}
 
 
 def test_sheet_with_fifteen_indicators_is_scored_with_one_tap_per_indicator(walker, house):
