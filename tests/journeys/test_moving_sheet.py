@@ -101,6 +101,21 @@ def test_double_tap_at_the_lower_edge_gives_one_mark(walker, round_here):
         assert card.locator("[data-entry]").first.is_checked(), gap
 
 
+def test_quick_double_tap_still_moves_the_sheet_and_an_ignored_tap_is_noted(walker, round_here):
+    thumb = Thumb(walker)
+    button = buttons(thumb.cards.nth(3)).first
+    button.evaluate(TO_LOWER_EDGE)
+    position = thumb.position()
+    thumb.tap(button, pause=100)
+    thumb.tap(button, pause=400)
+    assert thumb.position() > position
+    state = thumb.cards.nth(4).locator("[data-state]")
+    thumb.tap(buttons(thumb.cards.nth(4)).first, pause=100)
+    assert (thumb.marked(), state.inner_text()) == (1, "点得太快，没有记上")
+    thumb.page.clock.run_for(2000)
+    assert state.inner_text() == ""
+
+
 def test_double_tap_on_a_station_marks_nothing(walker, round_here):
     thumb = Thumb(walker)
     centre = buttons(thumb.cards.first).first.evaluate(CENTRE)
