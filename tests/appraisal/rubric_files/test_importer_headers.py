@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 
 from tests.imports.books import book
-from xiqiao.appraisal.rubric_files.importer import read_rubric
+from xiqiao.appraisal.rubric_files.importer import UnknownColumns, read_rubric, read_sheets
 from xiqiao.config import ROOT
 
 
@@ -51,6 +51,16 @@ def test_row_of_blank_form_fields_above_the_headers_is_skipped():
     ]
     (line,) = read_rubric(book(rows), "考评表.xlsx", {}).lines
     assert (line.heading, line.title, line.text, line.scale.most) == ("值班", "有人值班", "缺一天－2分", 0)
+
+
+def test_cells_with_several_items_are_proposed_as_criteria_and_the_headings_name_the_lines():
+    path = ROOT / "tests/appraisal/rubric_files/tables/items-in-one-cell.xlsx"
+    with pytest.raises(UnknownColumns) as asked:
+        read_rubric(path.read_bytes(), path.name, {})
+    proposed = {heading.word: heading.likely_key for heading in asked.value.headings if heading.is_doubtful}
+    for answers in (proposed, proposed | {"检查方式": ""}):
+        lines = read_sheets(asked.value.sheets, path.name, {}, answers=answers).lines
+        assert [(line.title, line.kind.value) for line in lines] == [("场所", "deduct"), ("代办", "deduct")], answers
 
 
 #: Tables as villages have them: how many indicators, how many by each kind that the text tells, and their points.
