@@ -21,7 +21,9 @@ class FiguresChoice(NamedTuple):
 def close_scoring(
     round_: Round, choice: FiguresChoice | None, *, drawn_from: int | None, is_confirmed: bool, by: Person, at: datetime
 ) -> str:
-    """Close scoring and return "", or store work that has to be done first and return a message about it.
+    """Close scoring and return "", or return a message if the register calls for new decisions on recusals.
+
+    That case raises nothing, because the proposed recusals must stay stored.
 
     Raises VersionConflict, or RuleBroken as `advance` does, or if the figures changed again.
     """

@@ -66,10 +66,7 @@ def leniencies(totals: Totals) -> list[Leniency]:
 
 
 def leave_one_out(case: Case, outcomes: Sequence[StationOutcome]) -> dict[str, dict[str, int]]:
-    """Return the stars that would change if one judge were left out, by station and judge.
-
-    If the panel has its minimum size, every judge is listed, because a smaller panel gives no score.
-    """
+    """Return the stars that would change if one judge were left out, by station and judge."""
     stars = {outcome.station.key: outcome.starred.level for outcome in outcomes}
     changes: dict[str, dict[str, int]] = {}
     for judge in sorted({judge for station in case.stations for judge in station.sheets}):
