@@ -1,1 +1,1 @@
-"""纸质评分表: sheets that are printed, and typed twice."""
+"""纸质评分表: sheets that are printed, and typed by the office."""

@@ -27,6 +27,7 @@ def score_sheet_paper(sheet: ScoreSheet) -> Paper:
                 size=12,
             ),
             Note(f"合计：{points_so_far(cards):.2f} 分{scaling_note}{submission_note}"),
+            *([Note(f"纸质评分表{sheet.sole_typist_text}。")] if sheet.sole_typist_name else []),
             Signatures(("评委",)),
         ],
     )
