@@ -28,7 +28,7 @@ def test_each_typist_is_led_through_the_judges_open_sheets(codes, visitor, in_db
     for clerk in map(visitor, ("zhou", "lin")):
         assert clerk.fill_in(f"/paper-sheets/{codes[3]}", **fields(FULL)).location == "/paper-sheets/2-1"
         page = clerk.open("/paper-sheets/2-1")
-        assert "东一服务站 评委 评委b" in page
+        assert "东一服务站 评委 评委b" in page.words
         assert "您录的合计 90 分，满分 90" in page
         assert codes[1] not in page.html
         saved = clerk.submit(page, "/paper-sheets/2-1", status=303, digits=codes[1][-4:], **fields(FULL))
