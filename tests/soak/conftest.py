@@ -11,7 +11,11 @@ import pytest
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
     """Leave the bundles to `make soak`: they need the network and Wine, and take minutes."""
-    return True if collection_path.name == "test_bundles.py" and not config.getoption("--soak") else None
+    return (
+        True
+        if collection_path.name in ("test_bundles.py", "test_arm_bundle.py") and not config.getoption("--soak")
+        else None
+    )
 
 
 @pytest.fixture(autouse=True)
