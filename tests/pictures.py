@@ -90,11 +90,6 @@ def take_pictures(browser: Browser, address: str, folder: Path) -> None:
         press(page, "提交")
         page.locator("[data-outcome]", has_text="今日评分已完成").wait_for()
     with behind_door(browser, address, "Clerk:") as page:
-        press(page, "记为党员大会决议")
-        page.get_by_text("计票依据").wait_for()
-        press(page, "没有其他表决")
-        page.get_by_role("link", name="登记纸质签字").wait_for()
-        page.goto(f"{address}meetings/new")
         press(page, "填入一份示例记录")
         page.locator("[name=kinds]:checked").wait_for(state="attached")
         press(page, "开始记录")

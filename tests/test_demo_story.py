@@ -10,6 +10,7 @@ from sqlalchemy import func, select
 from tests import engines
 from tests.cast import person, unit
 from tests.days import stop_clock
+from tests.meetings.editor.clerk import Clerk
 from tests.visitor import Visitor, links_on
 from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.appraisal.sheets.entries import save_entries
@@ -34,10 +35,11 @@ from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Sittin
 from xiqiao.meetings.queries import load_meeting, with_relations
 from xiqiao.meetings.records.snapshot import content_in, content_of, is_unchanged
 from xiqiao.meetings.search.index import current_passages, stored_passages
-from xiqiao.members.models import Member
+from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.operations.schema import migrate
 from xiqiao.organisation.models import Unit, first_level_of
-from xiqiao.organisation.queries import branches
+from xiqiao.organisation.queries import branches, villages
+from xiqiao.outreach.queries import arrangements
 
 JOB = "/demonstration/job"
 #: 元旦, 春节, 七一, and 国庆 of a year whose holidays are not announced yet.
@@ -141,6 +143,11 @@ def check_branches():
     assert {day.month for day in db.session.scalars(first_days)} == {1}, "no year has only a part of its meetings"
     sizes = Counter(db.session.scalars(select(Member.branch_id)))
     assert len(set(sizes.values())) >= 10
+    assert min(sizes.values()) >= 3
+    village_ids = set(db.session.scalars(villages().with_only_columns(Unit.id)))
+    assert {series.unit_id for series in arrangements()} == village_ids
+    with_secretary = set(db.session.scalars(select(Post.unit_id).filter_by(kind=PostKind.SECRETARY)))
+    assert {unit("樵东村").id, unit("樵西村").id, unit("东二").id} <= with_secretary
     committees = select(Meeting.unit_id).join(Sitting).where(Sitting.kinds.any(Kind.key == "committee_meeting"))
     assert set(db.session.scalars(committees)) == {unit_id for unit_id, size in sizes.items() if size >= 7}
 
@@ -179,14 +186,13 @@ def check_member(member, clerk):
     assert all(row in replies for row in ("2 参加 1 请假", "何炳坤 参加", "罗耀祥 参加", "黄国权 请假"))
 
 
-def check_clerk(clerk):
-    path = clerk.open(JOB, 303).location
-    draft = clerk.open(path)
-    action = next(form["action"] for form in draft.document.forms if "/proposals/" in form["action"])
-    assert "下一步请点" not in draft.html
-    clerk.submit(draft, action, status=303, act="take")
-    words = clerk.open(path).words
-    assert re.search("赞成 6，反对 0，弃权 1 .*祠堂前地坪改造 .*通过 已记为党员大会决议", words), words
+def check_clerk(visitor):
+    """The clerk presses what the hints name, and nothing else."""
+    clerk = Clerk(visitor, JOB).press("填入一份示例记录").press("开始记录").press("都对")
+    assert "下一步请点" not in clerk.page
+    assert visitor.open(JOB, 303).location == clerk.path
+    assert "已记为党员大会决议" in clerk.press("记为党员大会决议", subject="装路灯").page
+    assert "下一步请点上面的“评委”" in clerk.press("此外都没有").page, "the member has replied already"
 
 
 def check_judge_and_office(judge, office):
@@ -205,13 +211,13 @@ def check_judge_and_office(judge, office):
         assert not save_entries(sheet, marks, is_form=True, by=person("gu"), at=now())
         submit_sheet(sheet, drawn_from=sheet.version, by=person("gu"), at=now())
         db.session.commit()
+    assert "下一步请点上面的“党建办”" in judge.open("/sheets/day").html
     latest_round = links_on(stars, "/rounds/")[0]
     assert "又有变动" not in office.open(latest_round).words
     for step in ("advance", "signing"):
         office.fill_in(latest_round, f"{latest_round}/{step}")
     stars = office.open("/stars")
     assert "94 / 目标 100" in stars.words
-    assert ("91 into 94" in stars.html, "下一步请点上面的“文书”" in stars.html) == (False, True)
-    assert "下一步请点上面的“党建办”" in judge.open("/sheets/day").html
+    assert ("91 into 94" in stars.html, "This ends the tour" in stars.html) == (False, True)
     awarded = sorted(re.findall("★+", office.open(latest_round).words))
     assert awarded == ["★★★", "★★★★", "★★★★★"], office.open(f"{latest_round}/results").words

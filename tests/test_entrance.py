@@ -39,7 +39,13 @@ def test_demo_users_can_be_chosen_on_the_sign_in_page_and_switched_in_the_banner
     assert logins_on(entrance)[:4] == ["gu", "feng", "hebo", "zhou"]
     assert sorted(logins_on(entrance)) == sorted(character.login for character in CAST)
     page = entrance
-    for login, path in (("gu", "/sheets/day"), ("feng", "/meetings"), ("zhou", "/stars"), ("axi", "/"), ("hebo", "/")):
+    for login, path in (
+        ("gu", "/sheets/day"),
+        ("feng", "/meetings/new"),
+        ("zhou", "/stars"),
+        ("axi", "/"),
+        ("hebo", "/"),
+    ):
         assert guest.submit(page, "/sign-in", status=303, login=login).location == JOB
         assert guest.open(JOB, 303).location == path
         page = guest.open(path)

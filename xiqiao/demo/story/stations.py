@@ -11,6 +11,7 @@ from xiqiao.core.db import db
 from xiqiao.demo.material import rows_of
 from xiqiao.demo.random_township import NUMERALS
 from xiqiao.demo.resources import add_stations
+from xiqiao.demo.story.leaders import STAFF_BRANCH
 from xiqiao.demo.township import units_by_short_name
 from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.models import Unit, UnitKind
@@ -25,7 +26,7 @@ CAST_VILLAGES = {"樵东村": "东", "樵西村": "西", "樵园社区": "樵园
 
 
 def make_stations(by: Account) -> None:
-    """Add villages, cooperative branches and places until the town has its stations and centres.
+    """Add villages, cooperative branches and places until the town has its stations and centres, and a branch of staff.
 
     The new branches are not enabled yet: `fill_branches` gives them members and meetings.
     """
@@ -46,6 +47,9 @@ def make_stations(by: Account) -> None:
     add_stations(missing, by=by)
     for village in new_villages[: CENTRES - place_counts[PlaceKind.SERVICE_CENTRE]]:
         add_centre(village, by)
+    create_unit(
+        UnitKind.ORGAN_BRANCH, name="中共西樵镇机关第二支部委员会", short_name=STAFF_BRANCH, parent=units["西樵镇"]
+    )
 
 
 def add_village(name: str, town: Unit) -> Unit:
