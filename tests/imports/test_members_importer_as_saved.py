@@ -10,7 +10,7 @@ from tests.imports.books import HE, LISTS, LU, book, roster, table
 from tests.imports.staged import reasons, staged_rows
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action
-from xiqiao.members.importing.matches import CREATE, LEAVE_OUT, WHETHER_TO_CREATE
+from xiqiao.members.importing.matches import CREATE, IS_OTHER, LEAVE_OUT, WHETHER_TO_CREATE
 from xiqiao.members.models import Standing
 from xiqiao.organisation.models import Unit
 
@@ -49,6 +49,18 @@ def test_roster_import_asks_for_sex_and_branch_at_once_and_ignores_invalid_rows(
     rows = table("姓名 支部 出生年月|陆阿金 东九|卢阿银 东八 不详|何炳坤 东一 不详")
     batch = take_in(book(rows))
     assert {*batch.questions} == {"表里没有性别，都是？", "东九"}
+
+
+def test_empty_sex_cell_is_an_error_only_for_a_new_member(take_in):
+    rows = "冯月好 _ 1985-04 2009-6-30|陆阿金 _ 1980-05 2005-7-1 2006-7-1|何炳坤 _ 1990-01 2015-7-1 2016-7-1"
+    batch = take_in(book(table("姓名 性别 出生年月 入党日期 转正日期", rows)))
+    assert [row.action for row in staged_rows(batch) if row.number] == [Action.SAME, Action.ERROR, Action.ERROR]
+
+
+def test_new_namesake_of_a_member_still_needs_a_sex(take_in, read_again):
+    batch = take_in(book(table("姓名 性别 入党日期 转正日期|谭永福 _ 2018-7-1 2019-7-1")))
+    batch = read_again(batch, units=dict.fromkeys(batch.questions, IS_OTHER))
+    assert (Action.NEW in actions(batch), reasons(batch)) == (False, "没有填性别。")
 
 
 def test_all_spellings_of_a_branch_name_match_the_branch(take_in):

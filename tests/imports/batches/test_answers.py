@@ -66,7 +66,7 @@ def test_user_decides_whether_excluded_spreadsheet_rows_are_imported():
         "struck",
         "请核对 还不是党员，按说明照样读入。",
         "请核对 表里写着不算在内，按说明照样读入。",
-        "有误 没有填性别。",
+        "missing",
     ]
     assert findings({"units": {WHETHER_STRUCK: ANSWER_READ}})[:2] == ["请核对 划掉了，按说明照样读入。", "candidate"]
     assert findings({"units": {WHETHER_STRUCK: ANSWER_SKIP}})[:2] == ["left_out", "candidate"]

@@ -54,7 +54,7 @@ def test_cell_gets_one_finding_if_it_is_invalid_corrected_or_empty():
         "请核对 D2 手机 75786800011 表里是 75786800011",
         "3 sex=female",
         "请核对 C3 出生年月 1980 这一格没有读入：只写了年份，月份请以后补上。",
-        "有误 B3 没有填姓名。",
+        "有误 B3 姓名 没有填姓名。 missing",
         "4 sex=female",
         "有误 B4 姓名 陆3 姓名只能是文字，请核对。",
     ]
@@ -62,7 +62,7 @@ def test_cell_gets_one_finding_if_it_is_invalid_corrected_or_empty():
         "2 short_name=东九 parent=樵东村",
         "3 name=东八党支部 parent=樵东村",
         "4 parent=樵东村",
-        "有误 B4 没有填简称。",
+        "有误 B4 简称 没有填简称。 missing",
     ]
 
 

@@ -9,7 +9,8 @@ from tests.imports.books import book
 from tests.imports.staged import answered_page, confirmed_page, uploaded
 from xiqiao.imports.tables.texts import ANSWER_FOUND, ANSWER_KEEP_NAME, ANSWER_RENAME
 from xiqiao.members.importing.matches import IS_OTHER, IS_SAME, MOVE
-from xiqiao.organisation.models import BEGINNING, Unit
+from xiqiao.organisation.actions import GROUPS_KEEP_NAMES, create_unit
+from xiqiao.organisation.models import BEGINNING, Unit, UnitKind
 from xiqiao.organisation.queries import states_of
 
 FIRST, SECOND, GARDEN, LAKE = (f"中共西樵镇枫林社区{name}支部委员会" for name in ("第一", "第二", "翠湖花园", "湖畔"))
@@ -59,6 +60,16 @@ def test_renamed_branch_gets_a_dated_change_that_the_roll_back_removes(lin, in_d
     lin.fill_in(f"{path}/roll-back")
     assert in_db(history) == [(SECOND, BEGINNING, None)]
     assert in_db(lambda: unit("枫林社区第二支部").id) == branch_id
+
+
+def test_renaming_a_branch_warns_that_its_groups_keep_their_names(lin, in_db, branch_id):
+    def warnings():
+        pages = answered_page(lin, uploaded(lin, roster(*[GARDEN] * 4))), lin.open(f"/units/{branch_id}/edit")
+        return [GROUPS_KEEP_NAMES in page for page in pages]
+
+    assert warnings() == [False, False]
+    in_db(lambda: create_unit(UnitKind.PARTY_GROUP, name="第二支部第一小组", short_name="第一小组", parent=branch()))
+    assert warnings() == [True, True]
 
 
 @pytest.mark.parametrize(

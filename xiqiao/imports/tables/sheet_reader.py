@@ -222,7 +222,10 @@ class SheetReader:
             keys = [key for key in (column.key, column.replaced_by) if key in indexes]
             has_value = any(row.values.get(key) is not None or key in faulty_keys for key in (*keys, column.key))
             if column.is_required and keys and not has_value:
-                self.table.note(ERROR, f"没有填{column.label}。", index=indexes[keys[0]], row=row)
+                label = column.label
+                self.table.note(
+                    ERROR, f"没有填{label}。", index=indexes[keys[0]], label=label, kind=FindingKind.MISSING, row=row
+                )
 
     def _answer_or_ask(
         self, row: Row, *, question_for_all_rows: str, question_for_row: str, choices: Sequence[str]

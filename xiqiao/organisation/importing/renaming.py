@@ -11,7 +11,7 @@ from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Confirmed, RowOutcome
 from xiqiao.imports.obstacles import Obstacle
-from xiqiao.organisation.actions import edit_unit
+from xiqiao.organisation.actions import GROUPS_KEEP_NAMES, edit_unit
 from xiqiao.organisation.importing.derived_facts import short_name_of
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import states_of
@@ -32,6 +32,7 @@ def renaming_plan(branch: Unit, name: str, units: UnitFinder, *, on: date) -> di
         "new": {"name": name, "short_name": branch.short_name if is_taken else short_name},
         "since": max(on, states_of(branch)[0].since).isoformat(),
         "parent": parent.short_name,
+        "has_groups": any(unit.parent_id == branch.id for unit in units.by_id.values()),
     }
 
 
@@ -44,6 +45,7 @@ def renaming_sentences(outcomes: Sequence[RowOutcome]) -> list[str]:
     return [
         f"“{plan['old']['name']}”从{day(date.fromisoformat(plan['since']))}起改名为“{plan['new']['name']}”，"
         f"简称“{plan['new']['short_name']}”，上级仍是{plan['parent']}。"
+        f"{GROUPS_KEEP_NAMES if plan.get('has_groups') else ''}"
         for plan in _distinct(outcome.plan["renames"] for outcome in outcomes if "renames" in outcome.plan)
     ]
 
