@@ -76,6 +76,12 @@ def test_matter_countdown_shows_an_urgency_label_and_the_time_left(due, lamp, wo
     assert countdown.lamp(Matter(state=MatterState.DONE, due_on=due)) is None
 
 
+def test_matter_is_not_called_urgent_on_the_day_it_is_filed_unless_it_is_due_then():
+    countdown = Countdown(FRIDAY, MONDAY, NO_NOTICES)
+    matters = [Matter(state=MatterState.OPEN, begun_on=FRIDAY, due_on=due) for due in (FRIDAY, MONDAY)]
+    assert [countdown.lamp(matter).label for matter in matters] == ["快到期", "按期"]
+
+
 def decided(*entries, days=5):
     """Return a finished decision with these steps. `days`: how long each notice was posted, of five days."""
     return [

@@ -41,6 +41,11 @@ def test_village_brand_can_be_saved_with_or_without_a_photograph(visitor):
     assert visitor("feng").post(path).status == 403
 
 
+def test_only_the_office_is_offered_every_village_that_has_no_brand(visitor):
+    link = f'href="/units/{VILLAGE}/brand"'
+    assert [link in visitor(login).open("/brands") for login in ("zhou", "jie", "hebo")] == [True, False, False]
+
+
 def test_search_finds_a_brand_by_its_name_until_it_is_removed(visitor):
     wen, path, card = visitor("wen"), f"/units/{VILLAGE}/brand", f"/brands?card={VILLAGE}"
     wen.fill_in(path, brand="红色示范小区")

@@ -58,7 +58,7 @@ def test_exported_matter_list_is_sorted_by_nearest_deadline(visitor, in_db, matt
     wen = visitor("wen")
     assert wen.open("/matters?state=all").html.count(">不满意<") == 1
     page = wen.open("/matters?state=all&lamp=on_time")
-    assert [f'"/matters/{key}"' in page for key in (1, 2, 3, 4)] == [False, True, False, False]
+    assert [f'"/matters/{key}"' in page for key in (1, 2, 3, 4)] == [True, True, False, False], "1 was filed today"
     book = load_workbook(io.BytesIO(wen.client.get("/matters/list.xlsx?state=all&track=small").data))
     rows = list(book.active.values)[2:-1]
     begun_on, due_on = str(today()), str(in_db(lambda: load(2).due_on))
@@ -75,7 +75,7 @@ def test_exported_matter_list_is_sorted_by_nearest_deadline(visitor, in_db, matt
     assert rows[2][7:9] == (None, None), "it is over"
     assert in_db(lambda: logged_facts("access.matters_exported")) == [("温家兴", 3, "情况=all、种类=small")]
     assert [(*row[4:7], row[9], bool(row[11])) for row in rows] == [
-        (BRANCH, VILLAGE, "受理", "快到期", False),
+        (BRANCH, VILLAGE, "受理", "按期", False),
         (BRANCH, VILLAGE, "答复", "按期", False),
         (BRANCH, VILLAGE, None, "已办结", True),
     ]
