@@ -80,6 +80,7 @@ def test_feed_time_zone_has_a_single_standard_time_block():
         "TZOFFSETTO:+0800",
     ]
     assert "BEGIN:VTIMEZONE" not in unfolded(feed(WHOLE_DAY)), "no hour, no zone"
+    assert "BEGIN:VTIMEZONE" in unfolded(feed()), "a calendar needs a component"
 
 
 def test_feed_bytes_do_not_depend_on_the_order_of_events():

@@ -91,7 +91,9 @@ def test_desk_asks_for_the_place_of_a_near_event_that_has_none(series, hall, tod
     with time_machine.travel(at(eve(event.day))):
         assert todo("feng", "地点待定") == []
         close_today(hall)
-        assert [line[2] for line in todo("feng", "地点待定：每月主题党日")] == [f"/calendar/events/{event.id}/edit"]
+        assert [line[2] for line in todo("feng", "地点待定：每月主题党日")] == [
+            f"/calendar/events/{event.id}/edit#place_words"
+        ]
 
 
 def test_home_page_marks_the_new_hall_for_as_long_as_the_card(series, visitor):
