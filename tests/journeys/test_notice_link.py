@@ -2,16 +2,21 @@
 
 import pytest
 from playwright.sync_api import expect
+from sqlalchemy import select
 
 from tests.actions import cancel_event
 from tests.calendar.helpers import hush, publish_topic, published
 from tests.cast import account, member
 from tests.days import soon
 from tests.journeys.gateway_phone import phone_behind_gateway
+from tests.rulebook.rules import set_rule
 from xiqiao.accounts.cards.actions import issue_card
-from xiqiao.calendar.announcements.views import notice_url
+from xiqiao.calendar.links import notice_url
+from xiqiao.calendar.models import Reply
+from xiqiao.calendar.settings import REPLIES_SHOWN
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.members.models import Member
 
 
 @pytest.fixture(params=[True, False], ids=["scripts", "plain"])
@@ -51,6 +56,90 @@ def test_remembered_member_answers_a_notice_with_one_tap(phone):
     phone.sees("✓ 已回复参加")
     phone.step("replied")
     phone.press("改为请假")
-    phone.sees("您已回复：请假")
+    phone.sees("已回复请假")
     phone.step("excused")
     assert [address for address in requests if code in address] == []
+
+
+def share_phone(phone, *names):
+    """Let the phone remember these members, with 大字 and the lists switched on. Return the link of a notice."""
+    with phone.house.app.test_request_context():
+        hush()
+        set_rule(REPLIES_SHOWN, True)
+        link = notice_url(published(day=soon(9), title="主题党日", wants_reply=True))
+        published(day=soon(12), title="志愿服务", wants_reply=True)
+        urls = [issue_card(member(name), by=account("lin"), at=now()).url for name in names]
+        db.session.commit()
+    for name, url in zip(names, urls, strict=True):
+        phone.open(url).press(f"我是{name}，记住我")
+        phone.sees(f"已记住{name}")
+    expect(phone.page.locator(".large")).to_have_count(1)
+    return link
+
+
+def tap_twice(phone, target, pause):
+    """Tap the middle of an element, and the same point again after so many milliseconds."""
+    target.tap(trial=True)  # waits until nothing covers it
+    box = target.bounding_box()
+    for wait in (pause, 500):
+        phone.page.touchscreen.tap(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+        phone.page.wait_for_timeout(wait)
+
+
+def stored_answers(phone):
+    with phone.house.app.app_context():
+        rows = db.session.execute(select(Member.name, Reply.answer).join(Reply).where(Reply.by_name.contains("个人卡")))
+        return sorted(f"{name}{answer.label}" for name, answer in rows)
+
+
+def test_double_taps_on_a_shared_phone_change_only_the_answer_that_they_aim_at(phone):
+    link = share_phone(phone, "罗耀祥", "李丽华")
+    phone.open(link).step("shared")
+    his, hers = (phone.page.get_by_role("region", name=name) for name in ("罗耀祥", "李丽华"))
+    place = hers.bounding_box()
+    tap_twice(phone, his.get_by_role("button", name="请假"), 200)
+    expect(his).to_contain_text("已回复请假")
+    assert hers.bounding_box() == pytest.approx(place, abs=0.5)
+    for label, pause in (("参加", 900), ("请假", 450), ("参加", 700)):
+        tap_twice(phone, hers.get_by_role("button", name=label), pause)
+        expect(hers).to_contain_text(f"已回复{label}")
+        assert stored_answers(phone) == [f"李丽华{label}", "罗耀祥请假"]
+    expect(phone.page.locator(".branch-list")).to_contain_text("参加 1 李丽华")
+    phone.step("both")
+
+    tap_twice(phone, his.get_by_role("link", name="写请假原因"), 700)
+    phone.sees("保存原因")
+    phone.sees_not("已回复：请假")
+    phone.step("reason")
+    assert stored_answers(phone) == ["李丽华参加", "罗耀祥请假"]
+    tap_twice(phone, phone.page.get_by_role("button", name="改为参加"), 700)
+    phone.sees("已回复参加")
+    assert stored_answers(phone) == ["李丽华参加", "罗耀祥参加"]
+
+
+def test_message_above_the_buttons_of_a_card_does_not_move_a_second_tap(phone):
+    share_phone(phone, "李丽华")
+    button = phone.page.get_by_role("button", name="请假").first
+    place = button.bounding_box()
+    phone.step("remembered")
+    tap_twice(phone, button, 450)
+    phone.sees("已回复请假")
+    assert stored_answers(phone) == ["李丽华请假"]
+    if phone.has_scripts:
+        assert phone.page.get_by_text("已回复请假").bounding_box()["y"] == pytest.approx(place["y"], abs=1)
+
+
+def test_clerk_sees_who_is_missing_and_copies_the_reminder_from_the_notice(phone):
+    link = share_phone(phone, "冯月好")
+    phone.open(link).press("参加")
+    phone.sees("参加 1")
+    if phone.has_scripts:
+        phone.context.grant_permissions(["clipboard-read", "clipboard-write"])
+        phone.press("复制提醒到微信")
+        phone.sees("已复制")
+        text = phone.page.evaluate("navigator.clipboard.readText()")
+    else:
+        phone.page.locator("summary", has_text="提醒的文字").click()
+        text = phone.page.locator(".branch-list details p").inner_text()
+    phone.step("reminder")
+    assert ("李丽华" in text, "冯月好" in text, text.endswith(f"\n{link}")) == (True, False, True)

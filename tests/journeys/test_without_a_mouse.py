@@ -44,8 +44,9 @@ def test_first_tab_press_visibly_focuses_the_skip_link(walker):
 
 def test_success_notice_gets_the_focus_and_prefixes_the_page_title(walker):
     mai = walker("mai")
-    mai.open("/calendar/events/1")
-    mai.page.get_by_role("button", name="参加", exact=True).press("Enter")
+    mai.open("/calendar/events/1").press("请假")
+    mai.follow("写请假原因")
+    mai.page.get_by_role("button", name="保存原因").press("Enter")
     expect(mai.page.locator("#notices .notice")).to_be_focused()
     expect(mai.page).to_have_title(re.compile("^已完成：第四季度党员大会和党课"))
 

@@ -105,3 +105,40 @@ def test_poster_page_and_picture_give_no_reason_for_a_move_or_cancellation(visit
         change(event := published())
         texts = (event_text(event), str(notice_picture(event, "")), visitor().open(f"/p/{event.uid}").html)
         assert ["台风" in text for text in texts] == [True, False, False]
+
+
+def relocate(event):
+    edit(event, reason="漏水", place_words="祠堂")
+
+
+def move(event):
+    put_off(event, soon(9))
+
+
+@pytest.mark.parametrize("changes", [(relocate, move), (move, relocate)])
+def test_notice_tells_a_new_time_and_a_new_place_in_either_order(card, visitor, changes):
+    event = published()
+    for change in changes:
+        change(event)
+    text, picture = event_text(event), str(notice_picture(event, ""))
+    assert re.search("变更：.*地点.*祠堂.*原定：", text, re.DOTALL)
+    assert re.search("(地点已改为|→ )祠堂.*时间改过", visitor().open(f"{card}/events/{event.id}").words)
+    for public in (picture, visitor().open(f"/p/{event.uid}").html):
+        assert [word for word in ("时间、地点已改", "东一党群服务站", "漏水", "台风") if word in public] == [
+            "时间、地点已改"
+        ]
+
+
+def test_new_place_does_not_hide_that_the_event_was_restored(context):
+    cancel_and_restore(event := published())
+    relocate(event)
+    assert "活动已恢复，照常举行" in event_text(event)
+    assert "活动已恢复，地点已改" in str(notice_picture(event, ""))
+
+
+def test_notice_of_a_new_place_alone_says_that_replies_still_count(context):
+    event, is_said = published(wants_reply=True), []
+    for change in (relocate, move):
+        change(event)
+        is_said.append("已经回复的不用再回复" in event_text(event))
+    assert is_said == [True, False]

@@ -1,5 +1,6 @@
 """A phone that remembers a card answers from the link of a notice, on the intranet and on the public server."""
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -15,7 +16,7 @@ from tests.visitor import links_on
 from xiqiao.accounts.cards.actions import issue_card, revoke_card
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.feeds.actions import card_feed_code
-from xiqiao.calendar.models import Reply
+from xiqiao.calendar.models import Answer, Reply
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
@@ -78,19 +79,60 @@ def test_one_tap_on_the_notice_stores_the_reply_under_the_name_of_the_card(phone
     assert f"{HOLDER} 我的活动 参加 请假" in page.words
     assert "✓ 已回复参加" in phone.submit(page, reply_url(card, event), htmx=True, status=200)
     assert db.session.scalars(select(Reply.by_name).filter_by(event_id=event.id)).all() == [f"{HOLDER}，个人卡"]
-    assert phone.submit(page, reply_url(card, event)).location == f"/c/{card.id}", "without scripts"
+    assert phone.submit(page, reply_url(card, event)).location == f"/p/{event.uid}", "without scripts"
 
 
-def test_leave_and_sign_up_lead_to_the_event_and_the_notice_hides_the_reason(phone, card, event):
+def test_leave_is_answered_in_place_and_the_notice_hides_its_reason(phone, card, event):
     url = reply_url(card, event)
-    page = phone.open(phone.submit(notice(phone, event), url, answer="excused").location)
-    assert "住院" in phone.open(phone.submit(page, url, answer="excused", reason="住院").location)
+    part = phone.submit(notice(phone, event), url, htmx=True, status=200, answer="excused")
+    assert ("已回复请假" in part, "<main" in part, "tap-guard" in part) == (True, False, False)
+    [link] = links_on(part)
+    page = phone.open(link.removesuffix("#reply"))
+    assert f"{HOLDER} 改为参加 已回复请假" in page.words
+    assert "住院" in phone.open(phone.submit(page, url, answer="excused", reason="住院", in_place=None).location)
     page = notice(phone, event)
     assert ("已回复请假" in page, "住院" in page) == (True, False)
+
+
+def test_two_people_answer_on_one_phone_without_scripts(phone, card, event):
+    remember(phone, relative := new_card("罗耀祥"))
+    page = phone.open(phone.submit(notice(phone, event), reply_url(card, event), answer="excused").location)
+    assert (names_on(page), "tap-guard" in page) == ([HOLDER, "罗耀祥"], True)
+    phone.submit(page, reply_url(relative, event), status=303)
+    assert replies(event) == {card.member_id: (Answer.EXCUSED, ""), relative.member_id: (Answer.ATTEND, "")}
+
+
+def test_sign_up_returns_to_the_notice_which_links_to_its_withdrawal(phone, card):
     walk = activity()
     path = f"/c/{card.id}/events/{walk.id}"
-    assert phone.submit(notice(phone, walk), f"{path}/sign-up").location == path
-    assert "已报名" in phone.open(path)
+    page = phone.open(phone.submit(notice(phone, walk), f"{path}/sign-up").location)
+    assert (names_on(page), "已报名。 更改报名" in page.words) == ([HOLDER], True)
+    assert f"{path}#reply" in links_on(page)
+
+
+def test_remembering_is_the_only_main_button_of_a_card_until_it_is_pressed(visitor, card, event):
+    def main_buttons():
+        return set(re.findall('class="button primary"[^>]*>(.*?)<', phone.open(f"/c/{card.code}").html))
+
+    phone = visitor()
+    assert main_buttons() == {f"我是{HOLDER}，记住我"}
+    remember(phone, card)
+    assert "参加" in main_buttons()
+
+
+def test_card_promises_a_link_only_in_wechat_and_where_notices_have_one(visitor, card, app, monkeypatch):
+    promises = []
+    for url, agent in (
+        ("", "MicroMessenger"),
+        ("https://a.example", "Safari"),
+        ("https://a.example", "MicroMessenger"),
+    ):
+        monkeypatch.setitem(app.config, "PUBLIC_URL", url)
+        phone = visitor()
+        phone.client.environ_base["HTTP_USER_AGENT"] = agent
+        offer = phone.open(f"/c/{card.code}")
+        promises.append(("点通知" in offer, "点群里通知的链接" in phone.open(remember(phone, card).location)))
+    assert promises == [(False, False), (True, False), (True, True)]
 
 
 def test_cookie_outlives_the_session_and_is_renewed_by_each_notice(phone, event, app):
@@ -179,7 +221,8 @@ def test_notice_has_no_buttons_if_the_event_is_for_others_cancelled_or_past(phon
 def test_reply_is_refused_if_the_event_moved_while_the_notice_was_open(phone, card, event):
     tab = notice(phone, event)
     put_off(loaded(event.id), soon(9))
-    assert f"活动改到了{short_day(soon(9))}" in phone.submit(tab, reply_url(card, event), status=422)
+    words = phone.submit(tab, reply_url(card, event), status=422).words
+    assert re.search(f"活动改到了{short_day(soon(9))}.* {HOLDER} 参加 请假", words), "it names her above the buttons"
     assert replies(event) == {}
 
 

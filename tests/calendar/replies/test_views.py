@@ -44,7 +44,7 @@ def test_reply_form_keeps_the_typed_reason_if_the_event_was_moved_meanwhile(visi
     old = hebo.open(path_of(event))
     put_off(event, soon(11))
     asked = hebo.submit(old, path_of(event, "reply"), status=422, answer="excused", reason="住院")
-    assert 'class="excuse" open' in asked
+    assert 'class="leave-reason"' in asked
     assert 'value="住院"' in asked
     cancel_event(event, "台风")
     asked = hebo.submit(old, path_of(event, "reply"), status=422)

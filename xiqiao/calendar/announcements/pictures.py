@@ -12,11 +12,14 @@ from xiqiao.calendar.announcements.texts import (
     is_chain,
     notice_facts,
     notice_heading,
+    public_news_text,
     topic_label,
 )
 from xiqiao.calendar.days.texts import month_day, period_text, time_text, weekday
+from xiqiao.calendar.events.announced_changes import recent_corrections
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.replies.chain import CHAIN_PROMPT
+from xiqiao.core.clock import now
 
 TITLE_MARKS = {EventState.CANCELLED: "【已取消】", EventState.MOVED: "【改期】"}
 
@@ -30,8 +33,8 @@ def notice_picture(event: Event, url: str) -> dict[str, Any]:
     del facts["时间"]
     facts.pop("原因", None)
     if "变更" in facts:
-        facts["变更"] = "安排有变动，以本通知为准。"
-    requests = [facts.pop("有关要求", ""), f"接龙：{CHAIN_PROMPT}" if is_chain(event) else ""]
+        facts["变更"] = f"{public_news_text(event, recent_corrections(event, now()))}，以本通知为准。"
+    requests = [facts.pop("有关要求", ""), f"接龙：{CHAIN_PROMPT}" if is_chain(event, url) else ""]
     contact = facts.pop("联系人", "")
     is_open = event.has_open_day
     heading = notice_heading(event)

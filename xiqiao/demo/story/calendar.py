@@ -17,6 +17,7 @@ from xiqiao.calendar.photographs.actions import add_photographs
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.replies.actions import reply
 from xiqiao.calendar.replies.sign_ups import sign_up
+from xiqiao.calendar.settings import REPLIES_SHOWN
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.demo.calendar import CalendarMaker
@@ -26,6 +27,8 @@ from xiqiao.demo.story.days import MONTHS_OF_RECORDS, first_recorded_day, next_p
 from xiqiao.files.uploads import Received, inspect
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Lecturer, Place, PlaceKind, Route
+from xiqiao.rulebook.actions import change_rule
+from xiqiao.rulebook.queries import last_row_id
 
 PARTY_DAY = "主题党日"
 COMMITTEE_MEETING = "支委会"
@@ -37,11 +40,26 @@ GUIDES_AHEAD = 5
 def make_calendar(people: dict[str, Account], at: datetime) -> None:
     progress.info("日历")
     maker = CalendarMaker(people, at)
+    _show_replies(maker)
     plan_branch_series(maker)
     publish_guides(maker)
     prepare_party_day(maker)
     plan_festivals(maker)
     plan_town_events(maker)
+
+
+def _show_replies(maker: CalendarMaker) -> None:
+    """Switch the lists on the pages of notices on, before anybody replies."""
+    change_rule(
+        REPLIES_SHOWN,
+        True,
+        maker.today,
+        source="党建办的决定",
+        reason="用通知的链接代替群接龙",
+        drawn_from=last_row_id(REPLIES_SHOWN),
+        by=maker.office,
+        at=maker.at,
+    )
 
 
 def events_of(unit: Unit, title: str) -> list[Event]:
