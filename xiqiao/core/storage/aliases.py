@@ -1,16 +1,26 @@
-"""Lock that makes SQLAlchemy's aliases safe to share between threads.
+"""Aliases that threads can share. SQLAlchemy 2.1 completes an alias at its first use, in two steps without a lock.
 
-SQLAlchemy 2.1 fills the index of an alias's columns at its first use, and another thread takes a half-filled index for
-complete. The alias then gives the column of the table itself, for the life of the process: queries fail or are wrong.
+First it creates the columns. Two threads can each create a set, and the alias keeps columns of both. `shared_alias`
+prevents that by creating them at import. Then it fills an index of the columns, and another thread takes a half-filled
+index for complete. Tables have that index too, as have the aliases in statements that are cached while the server
+runs, so `lock_column_indexes` adds a lock. After either race, queries fail or are wrong for the life of the process.
 """
 
 from threading import RLock
-from typing import Any
+from typing import Any, TypeVar, cast
 
+from sqlalchemy import inspect
 from sqlalchemy.sql.base import WriteableColumnCollection
 
+_Alias = TypeVar("_Alias")
 _lock = RLock()
 _find_column = WriteableColumnCollection.corresponding_column
+
+
+def shared_alias(alias: _Alias) -> _Alias:
+    """Create the columns of an alias, of a model or a table, and return it. Every module-level alias needs this."""
+    _ = cast(Any, inspect(alias)).selectable.c
+    return alias
 
 
 def _find_column_alone(self: Any, column: Any, require_embedded: bool = False) -> Any:
