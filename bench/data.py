@@ -6,7 +6,7 @@ import os
 import secrets
 import shutil
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
@@ -58,12 +58,12 @@ def installation(scale: int, database_url: str = "", *, is_filled: bool = True) 
     return settings
 
 
-def kept_installation(scale: int, folder: Path) -> Settings:
+def kept_installation(scale: int, folder: Path, make: Callable[[int], Settings] = installation) -> Settings:
     """Return the installation of this scale in the folder, migrated to the newest schema. A missing one is made."""
     instance = folder.resolve() / str(scale)
     if not instance.exists():
         folder.mkdir(parents=True, exist_ok=True)
-        shutil.move(installation(scale).instance, instance)
+        shutil.move(make(scale).instance, instance)
     settings = load_settings({"XIQIAO_INSTANCE": str(instance)})
     with create_app(settings).app_context():
         if stored_revision() != known_revision():
