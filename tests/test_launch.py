@@ -29,6 +29,8 @@ from xiqiao.config import ROOT, BadSettings
 from xiqiao.core.app import Intranet
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.files import word_templates
+from xiqiao.imports.formats import workbook
 from xiqiao.jobs import queue, worker
 from xiqiao.launch import launcher, processes, single_process
 from xiqiao.operations import systemd
@@ -337,12 +339,52 @@ def test_stop_signal_cuts_off_a_runaway_job_and_keeps_it_queued(
     new_instance, launched_with_jobs, monkeypatch, process_count
 ):
     monkeypatch.setattr(processes, "WORKER_STOP_SECONDS", 0.5)
-    monkeypatch.setattr(single_process, "_GRACE_SECONDS", 0.5)
+    monkeypatch.setattr(single_process, "_LAST_RESORT_SECONDS", 0.5)
     started, port, _ = launched_with_jobs(match_for_ever, seconds=3600)
     until(lambda: is_listening(port) and job_states(new_instance) == [("waiting", 1, None)])
     started.terminate()
     started.join(PATIENCE)
     assert (started.exitcode, job_states(new_instance)) == (1, [("waiting", 1, None)])
+
+
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGHUP], ids=["Ctrl-C", "closed terminal"])
+def test_stop_that_waits_for_a_job_prints_one_sentence_and_makes_the_last_checkpoint(
+    new_instance, launched_with_jobs, monkeypatch, process_count, hang_up, number
+):
+    monkeypatch.setattr(processes, "WORKER_STOP_SECONDS", 2)
+    monkeypatch.setattr(single_process, "_GRACE_SECONDS", 2)
+    hang_up(signal.SIG_DFL)
+    started, port, said = launched_with_jobs(lambda: db.session.rollback() or time.sleep(3600), seconds=3600)
+    until(lambda: is_listening(port) and job_states(new_instance) == [("waiting", 1, None)])
+    with closing(sqlite3.connect(new_instance / "xiqiao.sqlite3")) as reader:  # keeps SQLite from tidying up by itself
+        reader.execute("SELECT * FROM worker").fetchall()
+        before = said.read_text("utf-8")
+        os.killpg(started.pid, number)
+        started.join(PATIENCE)
+        assert (started.exitcode, (new_instance / "xiqiao.sqlite3-wal").stat().st_size) == (1, 0)
+    assert said.read_text("utf-8").removeprefix(before) == "正在等后台任务做完再停止，没做完的下次启动后重做。\n"
+
+
+@pytest.fixture
+def hang_up():
+    """Return a function that sets the handler of SIGHUP until the test ends. The tests may run under nohup."""
+    before = signal.getsignal(signal.SIGHUP)
+    yield lambda handler: signal.signal(signal.SIGHUP, handler)
+    signal.signal(signal.SIGHUP, before)
+
+
+def test_closed_terminal_is_no_stop_signal_under_nohup(hang_up):
+    hang_up(signal.SIG_IGN)
+    assert serving.stop_signals() == [signal.SIGTERM, signal.SIGINT]
+
+
+@pytest.mark.usefixtures("programs_started")
+def test_ctrl_c_does_not_reach_the_programs_that_read_lists_and_fill_templates(tmp_path, monkeypatch):
+    program = tmp_path / "group.py"
+    program.write_text("import os; print(os.getpgrp())")
+    monkeypatch.setattr(workbook, "UNPACKING", program)
+    monkeypatch.setattr(word_templates, "FILLER", program)
+    assert os.getpgrp() not in (workbook.unpack_in_subprocess(program, 30), word_templates.run_filler({}))
 
 
 def test_server_and_worker_run_in_one_process_if_fork_is_unavailable(new_instance, launched_here, monkeypatch):

@@ -8,8 +8,8 @@ from xiqiao.imports.models import Batch
 from xiqiao.jobs.lock import hold_lock
 from xiqiao.jobs.models import JobState
 from xiqiao.jobs.queue import handlers, queue_job
+from xiqiao.jobs.texts import JOB_NAMES
 from xiqiao.operations.backups.actions import create_backup
-from xiqiao.operations.job_status import JOB_NAMES
 
 
 def test_system_page_hides_the_audit_log_head_while_judges_are_scoring(visitor, in_db):

@@ -173,6 +173,8 @@ def run_filler(request: dict[str, Any]) -> Any:
     """Run the filler as a process of its own, with limits of time and memory, and return its answer."""
     command = [sys.executable, "-I", str(FILLER)]
     message = json.dumps(request).encode()
-    # The command is fixed; the request goes in by standard input.
-    process = subprocess.run(command, input=message, capture_output=True, timeout=FILLER_TIMEOUT_SECONDS, check=False)  # noqa: S603
+    # The command is fixed; the request goes in by standard input. In its own session, Ctrl-C does not reach it.
+    process = subprocess.run(  # noqa: S603
+        command, input=message, capture_output=True, timeout=FILLER_TIMEOUT_SECONDS, check=False, start_new_session=True
+    )
     return json.loads(process.stdout)

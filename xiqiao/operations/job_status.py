@@ -12,20 +12,8 @@ from xiqiao.core.db import Model, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.jobs.models import UNDELIVERED, Job, JobState, Outbox
 from xiqiao.jobs.queue import failed_jobs
+from xiqiao.jobs.texts import JOB_NAMES
 from xiqiao.operations.settings import JOBS_LISTED, MESSAGES_LISTED
-
-#: Names of jobs on the page.
-JOB_NAMES = {
-    "nightly": "夜间备份与检查",
-    "calendar.digest": "每日活动汇总",
-    "calendar.at_once": "活动变更通知",
-    "calendar.keep_up": "系列活动续排",
-    "calendar.series": "系列活动调整",
-    "calendar.series_join": "新支部加入系列活动",
-    "calendar.act": "一起办的活动",
-    "imports.read": "读取导入文件",
-    "meetings.draw_document": "生成定稿文件",
-}
 
 
 def latest_jobs() -> Sequence[Job]:

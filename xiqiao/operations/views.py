@@ -10,10 +10,10 @@ from xiqiao.core.db import reading_aside
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.jobs.channels import has_channel, send_to_each_channel
 from xiqiao.jobs.lock import running_worker
+from xiqiao.jobs.texts import JOB_NAMES
 from xiqiao.operations.backups.actions import list_backups
 from xiqiao.operations.doctor import examine
 from xiqiao.operations.job_status import (
-    JOB_NAMES,
     dead_letters,
     dismiss_failure,
     find_message,
