@@ -149,7 +149,7 @@ def test_only_a_running_event_that_asks_whole_units_for_replies_has_a_list(phone
     for case, event in events.items():
         assert ("未回复" in notice(phone, event), has_branch_lists(loaded(event.id), now())) == (False, False), case
     tab = notice(phone, closed)
-    edit(loaded(closed.id), audience=Audience.INVITED, invitees=[member("温家兴")], audience_units=[])
+    edit(loaded(closed.id), audience=Audience.INVITED, invitees=[member("温家兴")])
     assert "黄国权" not in phone.submit(tab, tab.document.forms[0]["action"], htmx=True, status=200)
     assert not has_branch_lists(loaded(closed.id), now())
 
