@@ -1,7 +1,8 @@
 """From the first start to the three jobs, as the READMEs show them."""
 
 from tests.journeys.layout import crushed_at_any_width
-from tests.pictures import behind_door, demonstration, take_pictures
+from tests.pictures.demo import behind_door, demonstration
+from tests.pictures.readmes import take_pictures
 from xiqiao.demo.entrance_views import DOORS
 
 

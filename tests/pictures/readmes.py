@@ -1,66 +1,16 @@
-"""`make pictures`: do the three jobs in a new demonstration, and photograph them for the READMEs."""
+"""Do the three jobs in the demonstration, and photograph them for the READMEs."""
 
-import os
 import re
-import subprocess
-import sys
-import tempfile
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 
-import time_machine
-from playwright.sync_api import Browser, Page, sync_playwright
+from playwright.sync_api import Browser, Page
 
-from tests.browser import chromium
-from tests.clock import BROWSER_SCRIPT
-from tests.ports import free_port
-from xiqiao.config import ROOT
-
-PHONE = {"width": 360, "height": 676}
-DESKTOP = {"width": 1280, "height": 720}
-#: A notice has its link only if phones can reach the server. The pictures open such links on the demo itself.
-PUBLIC_URL = "https://huodong.example/"
-
-
-@contextmanager
-def demonstration() -> Iterator[str]:
-    """Start the default demonstration in a temporary folder, and yield the address that it prints."""
-    inherited = {name: value for name, value in os.environ.items() if name not in ("SIZE", "DEMO", "DATABASE_URL")}
-    with tempfile.TemporaryDirectory() as folder:
-        environment = inherited | {"XIQIAO_INSTANCE": folder, "HOST": "127.0.0.1", "PORT": str(free_port())}
-        environment["XIQIAO_PUBLIC_URL"] = PUBLIC_URL
-        command = [sys.executable, "-m", "xiqiao.launch"]
-        with subprocess.Popen(command, cwd=ROOT, env=environment, stdout=subprocess.PIPE, encoding="utf-8") as launcher:
-            try:
-                yield next(line for line in launcher.stdout if "Demonstration ready" in line).split()[-1]
-            finally:
-                launcher.terminate()
+from tests.pictures.demo import DESKTOP, PUBLIC_URL, behind_door, press
 
 
 def photograph(page: Page, file: Path, *, full_page: bool = False) -> None:
     page.wait_for_load_state("networkidle")
     page.screenshot(path=file, full_page=full_page)
-
-
-@contextmanager
-def behind_door(browser: Browser, address: str, role: str, viewport: dict[str, int] = PHONE) -> Iterator[Page]:
-    """Yield the page that a door opens, without the demonstration's strip."""
-    with browser.new_context(viewport=viewport, device_scale_factor=1.5, locale="zh-CN") as context:
-        context.add_init_script(
-            "addEventListener('DOMContentLoaded', () => document.querySelector('.doors-strip')?.remove())"
-        )
-        if time_machine.escape_hatch.is_travelling():  # within a test run
-            context.add_init_script(BROWSER_SCRIPT)
-        page = context.new_page()
-        page.goto(address)
-        page.get_by_role("button", name=role).click()
-        page.wait_for_url(lambda url: "/sign-in" not in url)
-        yield page
-
-
-def press(page: Page, label: str) -> None:
-    page.get_by_role("button", name=re.compile(f"^{label}")).click()
 
 
 def open_next_notice(browser: Browser, address: str, phone: Page) -> None:
@@ -104,9 +54,3 @@ def take_pictures(browser: Browser, address: str, folder: Path) -> None:
         photograph(page, folder / "member.png")
         press(page, "参加")
         page.get_by_text("✓ 已回复参加").wait_for()
-
-
-if __name__ == "__main__":
-    with demonstration() as url, sync_playwright() as playwright:
-        path = chromium() or sys.exit("没有 Chromium。Chromium is missing: apt-get install chromium")
-        take_pictures(playwright.chromium.launch(executable_path=path, args=["--no-sandbox"]), url, ROOT / "docs")

@@ -1,0 +1,1 @@
+"""Screenshots for the READMEs and the manuals."""
