@@ -12,7 +12,7 @@ from xiqiao.home.manuals.library import PICTURE_DENSITY
 #: No control of the product has this colour.
 MARK = "#ff8a00"
 #: CSS pixels that are shown above and below a control.
-ABOVE, BELOW = 70, 22
+ABOVE, BELOW = 130, 34
 #: Height of the grey band that stands for a part that is left out, in the picture's pixels.
 GAP = 14
 #: A palette keeps the pictures small enough for a slow network.
@@ -28,6 +28,8 @@ class Camera:
         page = controls[0].page
         for control in controls:
             control.wait_for()
+        # A browser without language packs words this control in English.
+        page.locator("[type=file]").evaluate_all("inputs => inputs.forEach(input => input.style.opacity = 0)")
         viewport = page.viewport_size
         height = page.evaluate("document.documentElement.scrollHeight")
         page.set_viewport_size({"width": viewport["width"], "height": height})  # moves sticky bars to the end

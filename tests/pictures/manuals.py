@@ -19,6 +19,13 @@ def control(page: Page, label: str) -> Locator:
     return controls.filter(has_text=re.compile(rf"^\s*{label}")).first
 
 
+def _switch_to(page: Page, address: str, login: str) -> None:
+    page.context.clear_cookies()
+    page.goto(address)
+    page.locator(f"button[value={login}]").evaluate("button => button.click()")  # it is in a fold
+    page.wait_for_url(lambda url: "/sign-in" not in url)
+
+
 def take_pictures(browser: Browser, address: str, folder: Path) -> None:
     """Save the pictures. Raises an error of Playwright if a step cannot be done."""
     camera = Camera(folder)
@@ -29,63 +36,70 @@ def take_pictures(browser: Browser, address: str, folder: Path) -> None:
 def _write_minutes(browser: Browser, address: str, camera: Camera) -> None:
     with behind_door(browser, address, "Clerk:", COMPUTER) as page:
         page.goto(f"{address}meetings")
-        camera.shoot("m1", control(page, "记录会议"))
+        camera.shoot("meetings-1", control(page, "记录会议"))
         control(page, "记录会议").click()
         press(page, "填入一份示例记录")
         page.locator("[name=kinds]:checked").wait_for(state="attached")
-        camera.shoot("m2", page.locator("[name=text]"), control(page, "支部党员大会"), control(page, "开始记录"))
+        camera.shoot(
+            "meetings-2", page.locator("[name=text]"), control(page, "支部党员大会"), control(page, "开始记录")
+        )
         press(page, "开始记录")
         control(page, "都对").wait_for()
         page.reload()  # drops the flash message
-        camera.shoot("m3", control(page, "都对"))
+        camera.shoot("meetings-3", page.locator("#stated a").first, control(page, "都对"))
         press(page, "都对")
         control(page, "都对").wait_for(state="detached")
         page.get_by_label("表决事项").fill("在村口加装路灯")
-        camera.shoot("m4", page.get_by_label("表决事项"), control(page, "记为党员大会决议"))
+        camera.shoot("meetings-4", page.get_by_label("表决事项"), control(page, "记为党员大会决议"))
         press(page, "记为党员大会决议")
         page.get_by_text("计票依据").wait_for()
         press(page, "此外都没有")
         control(page, "此外都没有").wait_for(state="detached")
-        camera.shoot("m5", control(page, "提交主持人确认"), control(page, "打印送签"))
+        camera.shoot("meetings-5", control(page, "提交主持人确认"), control(page, "打印送签"))
         press(page, "提交主持人确认")
         page.get_by_text("待温家兴确认").first.wait_for()
 
-        page.context.clear_cookies()
-        page.goto(address)
-        page.locator("button[value=wen]").evaluate("button => button.click()")  # it is in a fold
-        camera.shoot("m6", control(page, "请确认会议记录"))
+        _switch_to(page, address, "wen")
+        camera.shoot("meetings-6", control(page, "请确认会议记录"))
         control(page, "请确认会议记录").click()
-        camera.shoot("m7", control(page, "确认定稿"))
+        camera.shoot("meetings-7", control(page, "确认定稿"))
 
 
 def _plan_party_days(browser: Browser, address: str, camera: Camera) -> None:
     with behind_door(browser, address, "Office:", COMPUTER) as page:
         page.goto(f"{address}calendar")
-        camera.shoot("c1", control(page, "管理活动"))
+        camera.shoot("calendar-1", control(page, "管理活动"))
         control(page, "管理活动").click()
         control(page, "系列活动、").click()
-        camera.shoot("c2", page.get_by_role("link", name="系列活动", exact=True))
+        camera.shoot("calendar-2", page.get_by_role("link", name="系列活动", exact=True))
         page.get_by_role("link", name="系列活动", exact=True).click()
+        camera.shoot("calendar-3", control(page, "安排系列活动"))
         control(page, "安排系列活动").click()
         control(page, "主题党日").click()
         starts, place = page.get_by_label("开始"), page.get_by_role("textbox", name="地点")
         starts.fill("14:30")
         place.fill("各支部党群服务站")
-        camera.shoot("c3", control(page, "主题党日"), starts, place, control(page, "预览日期"))
+        camera.shoot("calendar-4", control(page, "主题党日"), starts, place, control(page, "预览日期"))
         press(page, "预览日期")
-        camera.shoot("c4", control(page, "确认日期并保存"))
+        camera.shoot("calendar-5", control(page, "确认日期并保存"))
+        page.goto(f"{address}calendar/guides")
+        page.locator("main a[href^='/calendar/guides/']").first.click()
+        control(page, "修改").click()
+        camera.shoot(
+            "calendar-6", page.get_by_role("textbox").and_(page.locator("[name=topic]")), control(page, "保存")
+        )
 
 
 def _hold_party_day(browser: Browser, address: str, camera: Camera) -> None:
     with behind_door(browser, address, "Clerk:", COMPUTER) as page:
         page.goto(f"{address}calendar")
         party_day = page.locator("main a[href^='/calendar/events/']", has_text="主题党日").first
-        camera.shoot("c5", party_day)
+        camera.shoot("calendar-7", party_day)
         party_day.click()
-        camera.shoot("c6", control(page, "复制通知"))
+        camera.shoot("calendar-8", control(page, "复制通知"))
         event_url = page.url
         control(page, "粘贴接龙").click()
-        camera.shoot("c7", control(page, "核对接龙"), control(page, "复制提醒到微信"))
+        camera.shoot("calendar-9", control(page, "核对接龙"), control(page, "复制提醒到微信"))
         page.goto(f"{event_url}/text")
         notice_url = re.search(rf"{PUBLIC_URL}p/\w+", page.content())[0]
         page.goto(f"{address}members/3/card")
@@ -94,11 +108,11 @@ def _hold_party_day(browser: Browser, address: str, camera: Camera) -> None:
     with behind_door(browser, address, "Member:", PHONE) as page:
         page.context.clear_cookies()
         page.goto(card_url.replace(PUBLIC_URL, address))
-        camera.shoot_screen("c9", control(page, "我是何炳坤，记住我"))
+        camera.shoot_screen("calendar-11", control(page, "我是何炳坤，记住我"))
         press(page, "我是何炳坤，记住我")
         page.get_by_text("这部手机不再记住我").wait_for(state="attached")
         page.goto(notice_url.replace(PUBLIC_URL, address))
-        camera.shoot_screen("c10", control(page, "参加"), control(page, "请假"))
+        camera.shoot_screen("calendar-12", control(page, "参加"), control(page, "请假"))
 
 
 def _take_attendance(page: Page, address: str, camera: Camera) -> None:
@@ -112,40 +126,55 @@ def _take_attendance(page: Page, address: str, camera: Camera) -> None:
     press(page, "发布")
     control(page, "登记到场").click()
     control(page, "全选").click()
-    camera.shoot("c8", control(page, "全选"), page.get_by_role("button", name="到场", exact=True))
+    camera.shoot("calendar-10", control(page, "全选"), page.get_by_role("button", name="到场", exact=True))
 
 
 def _begin_round(browser: Browser, address: str, camera: Camera) -> None:
     with behind_door(browser, address, "Office:", COMPUTER) as page:
-        camera.shoot("a1", control(page, "发起评定"))
+        camera.shoot("appraisal-1", control(page, "发起评定"))
         control(page, "发起评定").click()
-        camera.shoot("a2", control(page, "把考评表放到这里"))
+        camera.shoot("appraisal-2", control(page, "把考评表放到这里"))
         control(page, "党建主题园区考评表").click()
         page.get_by_label("没有账号的评委，第 1 名").first.fill("杜春晖")
         start = page.get_by_role("button", name="开始评分")
-        camera.shoot("a3", control(page, "考评表预览"), control(page, "添加评委"), start)
+        camera.shoot("appraisal-3", control(page, "考评表预览"), control(page, "添加评委"), start)
         press(page, "开始评分")
-        camera.shoot("a4", control(page, "制发评委条"))
-        control(page, "制发评委条").click()
-        page.wait_for_timeout(1500);print(page.locator("main").inner_html()[:100], page.locator("main").aria_snapshot()[:1500])
+        camera.shoot("appraisal-4", control(page, "制发评委条"))
 
 
 def _finish_round(browser: Browser, address: str, camera: Camera) -> None:
+    with behind_door(browser, address, "Office:", COMPUTER) as page:
+        page.goto(f"{address}rounds")
+        round_url = address + page.locator("main a", has_text="补评").first.get_attribute("href")[1:]
+        _switch_to(page, address, "lin")
+        page.goto(f"{address}rules/appraisal.scores_outside")
+        control(page, "修改").click()
+        for label, text in (("内容", "是"), ("依据", "星级评定工作方案"), ("修改原因", "评委到村里评分")):
+            page.get_by_role("textbox", name=label).fill(text)
+        press(page, "预览改动")
+        press(page, "确认保存")
+        page.get_by_text("已保存").wait_for()
+    with behind_door(browser, address, "Judge:", PHONE) as page:
+        page.goto(f"{round_url}/judge-slips/own")  # only a judge's own slip has its address as a link
+        press(page, "制发")
+        slip_url = control(page, "在这部手机上打开").get_attribute("href")
+        page.context.clear_cookies()
+        page.goto(slip_url.replace(PUBLIC_URL, address))
+        camera.shoot_screen("appraisal-7", control(page, "开始评分"))
     with behind_door(browser, address, "Judge:", PHONE) as page:
         page.locator("b:visible", has_text="12 / 15").wait_for()
         control(page, "站点").click()
         station = page.locator("main a:visible", has_text="东四").first
-        camera.shoot_screen("a8", station)
+        camera.shoot_screen("appraisal-8", station)
         station.click()
         for title in ("安全与卫生", "办实事成效", "亮身份"):
             choice = page.locator("[data-card]:visible", has_text=title).locator("label").first
             choice.click()
-        camera.shoot_screen("a9", choice, page.get_by_role("button", name="提交"))
+        camera.shoot_screen("appraisal-9", choice, page.get_by_role("button", name="提交"))
         press(page, "提交")
         page.locator("[data-outcome]", has_text="今日评分已完成").wait_for()
     with behind_door(browser, address, "Office:", COMPUTER) as page:
-        page.goto(f"{address}rounds")
-        page.locator("main a", has_text="补评").first.click()
-        camera.shoot("a5", control(page, "结束评分并计算星级"))
+        page.goto(round_url)
+        camera.shoot("appraisal-5", control(page, "结束评分并计算星级"))
         press(page, "结束评分并计算星级")
-        camera.shoot("a6", control(page, "打印签字表"), control(page, "确认已签字"))
+        camera.shoot("appraisal-6", control(page, "打印签字表"), control(page, "确认已签字"))
