@@ -7,6 +7,7 @@ from playwright.sync_api import Browser, Locator, Page
 
 from tests.pictures.camera import Camera
 from tests.pictures.demo import PUBLIC_URL, behind_door, press
+from xiqiao.core.clock import today
 
 #: The narrowest screen that gets the layout of a computer.
 COMPUTER = {"width": 1024, "height": 720}
@@ -116,11 +117,11 @@ def _hold_party_day(browser: Browser, address: str, camera: Camera) -> None:
 
 
 def _take_attendance(page: Page, address: str, camera: Camera) -> None:
-    """Publish a party day for today, because arrivals can be entered only on the day."""
+    """Publish a party day that began today, because arrivals cannot be entered earlier."""
     page.goto(f"{address}calendar/events/new")
     control(page, "主题党日").click()
-    page.get_by_role("textbox", name="日期").fill(page.evaluate("new Date().toLocaleDateString('sv')"))
-    page.get_by_label("开始").fill("14:30")
+    page.get_by_role("textbox", name="日期").fill(today().isoformat())
+    page.get_by_label("开始").fill("00:00")
     page.get_by_role("textbox", name="地点").fill("东一党群服务站")
     press(page, "存为草稿")
     press(page, "发布")
