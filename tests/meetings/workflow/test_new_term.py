@@ -79,6 +79,15 @@ def test_members_left_out_of_an_election_do_not_count_toward_its_quorum(election
     assert INVALID in election.page
 
 
+def test_new_term_is_filled_with_a_name_that_was_corrected_after_the_election(election, in_db):
+    leave_out(election, "黄国权")
+    leave_out(election, "潘秀珍")
+    election.press("登记纸质签字").press("登记签字并定稿")
+    in_db(lambda: setattr(member("郭美玲"), "name", "郭美琳"))
+    register(election.open("/meetings/1").press("郭美玲、李丽华、温家兴当选"))
+    assert ("郭美琳", "委员") in posts(in_db)
+
+
 def test_final_paper_names_the_members_left_out_of_the_election(election):
     leave_out(election, "黄国权")
     election.press("登记纸质签字").press("登记签字并定稿").open("/meetings/1/documents/print")
