@@ -14,4 +14,10 @@
     if (lost > 0) notices.style.paddingBottom = `${lost + (parseFloat(notices.style.paddingBottom) || 0)}px`;
     main.querySelectorAll('#reply .summary').forEach((summary) => { summary.style.visibility = 'hidden'; });
   }, true);
+
+  /* The confirmation takes the focus from the pressed button. With autofocus, it would scroll near the screen's edge. */
+  document.addEventListener('htmx:afterSettle', (event) => {
+    const confirmation = event.target.matches('.answer') && event.target.querySelector('.replied[tabindex]');
+    if (confirmation) confirmation.focus({ preventScroll: true });
+  });
 })();

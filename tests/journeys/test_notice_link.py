@@ -117,6 +117,22 @@ def test_double_taps_on_a_shared_phone_change_only_the_answer_that_they_aim_at(p
     assert stored_answers(phone) == ["李丽华参加", "罗耀祥参加"]
 
 
+def test_answer_at_the_lower_edge_of_the_screen_does_not_scroll_the_page(phone):
+    link = share_phone(phone, "罗耀祥", "李丽华", "冯月好")
+    phone.open(link)
+    hers = phone.page.get_by_role("region", name="李丽华")
+    place = hers.get_by_role("button", name="请假").bounding_box()
+    phone.page.set_viewport_size({"width": 360, "height": round(place["y"] + place["height"]) + 10})
+    for wait in (700, 500):  # not `tap_twice`, whose trial may scroll
+        phone.page.touchscreen.tap(place["x"] + place["width"] / 2, place["y"] + place["height"] / 2)
+        phone.page.wait_for_timeout(wait)
+    confirmation = hers.get_by_text("已回复请假")
+    assert confirmation.bounding_box()["y"] == pytest.approx(place["y"], abs=1)
+    assert stored_answers(phone) == ["李丽华请假"]
+    if phone.has_scripts:
+        expect(confirmation).to_be_focused()
+
+
 def test_message_above_the_buttons_of_a_card_does_not_move_a_second_tap(phone):
     share_phone(phone, "李丽华")
     button = phone.page.get_by_role("button", name="请假").first
