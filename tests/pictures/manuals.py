@@ -80,7 +80,9 @@ def _plan_party_days(browser: Browser, address: str, camera: Camera) -> None:
         starts, place = page.get_by_label("开始"), page.get_by_role("textbox", name="地点")
         starts.fill("14:30")
         place.fill("各支部党群服务站")
-        camera.shoot("calendar-4", control(page, "主题党日"), starts, place, control(page, "预览日期"))
+        camera.shoot(
+            "calendar-4", control(page, "主题党日"), control(page, "每月某日"), starts, place, control(page, "预览日期")
+        )
         press(page, "预览日期")
         camera.shoot("calendar-5", control(page, "确认日期并保存"))
         page.goto(f"{address}calendar/guides")
@@ -166,7 +168,7 @@ def _finish_round(browser: Browser, address: str, camera: Camera) -> None:
         page.locator("b:visible", has_text="12 / 15").wait_for()
         control(page, "站点").click()
         station = page.locator("main a:visible", has_text="东四").first
-        camera.shoot_screen("appraisal-8", station)
+        camera.shoot_screen("appraisal-8", control(page, "下载评分表"), station)
         station.click()
         for title in ("安全与卫生", "办实事成效", "亮身份"):
             choice = page.locator("[data-card]:visible", has_text=title).locator("label").first
