@@ -136,6 +136,8 @@ def test_answer_at_the_lower_edge_of_the_screen_does_not_scroll_the_page(phone):
 def test_message_above_the_buttons_of_a_card_does_not_move_a_second_tap(phone):
     share_phone(phone, "李丽华")
     button = phone.page.get_by_role("button", name="请假").first
+    button.tap(trial=True)  # scrolls while the new page still ignores taps
+    phone.page.evaluate("scrollTo(0, 0)")
     place = button.bounding_box()
     phone.step("remembered")
     tap_twice(phone, button, 450)
