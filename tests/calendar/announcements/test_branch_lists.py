@@ -1,4 +1,4 @@
-"""Who reads a branch's 参加, 请假 and 未回复 on the page of a notice, on the intranet and on the public server."""
+"""Readers of a branch's 参加, 请假 and 未回复 on the page of a notice, on the intranet and on the public server."""
 
 import re
 from dataclasses import replace
