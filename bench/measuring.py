@@ -30,8 +30,8 @@ from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, MatterState
 from xiqiao.meetings.models import AgendaItem, Meeting, MeetingState
 from xiqiao.meetings.queries import with_relations
-from xiqiao.meetings.records.snapshot import digest_now
 from xiqiao.meetings.votes.models import Vote
+from xiqiao.meetings.workflow.content import digest_now
 from xiqiao.organisation.models import Unit
 
 #: How often a row is asked in one round; the cheap ones more often, as the CPU clock ticks in hundredths.

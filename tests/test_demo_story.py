@@ -33,8 +33,9 @@ from xiqiao.matters.models import Matter
 from xiqiao.meetings.duties.queries import late_duties
 from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Sitting, Source
 from xiqiao.meetings.queries import load_meeting, with_relations
-from xiqiao.meetings.records.snapshot import content_in, content_of, is_unchanged
+from xiqiao.meetings.records.snapshot import content_in, is_unchanged
 from xiqiao.meetings.search.index import current_passages, stored_passages
+from xiqiao.meetings.workflow.content import content_of
 from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.operations.schema import migrate
 from xiqiao.organisation.models import Unit, first_level_of

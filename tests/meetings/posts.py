@@ -23,9 +23,9 @@ from tests.once import told_once
 from xiqiao.core.clock import now, today
 from xiqiao.meetings.models import Meeting, Task
 from xiqiao.meetings.records.phone_uploads import open_upload
-from xiqiao.meetings.records.snapshot import digest_now
 from xiqiao.meetings.votes.actions import take_vote
 from xiqiao.meetings.votes.assessments import fingerprint
+from xiqiao.meetings.workflow.content import digest_now
 
 Fields = dict[str, Any]
 

@@ -12,7 +12,7 @@ from tests.members.people import enrol, enter, probationer
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.attendance.rolls import call_roll
-from xiqiao.meetings.records.snapshot import content_of
+from xiqiao.meetings.workflow.content import content_of
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.facts import LeftOutClass, LeftOutScope
 from xiqiao.members.models import Post, PostKind

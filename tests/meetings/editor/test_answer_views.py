@@ -17,8 +17,8 @@ from xiqiao.calendar.guides.actions import publish_guide, save_guide
 from xiqiao.core.clock import now
 from xiqiao.core.papers.blocks import text_of
 from xiqiao.meetings.papers.record import first_sheet_blocks
-from xiqiao.meetings.records.display import Record, record_of
-from xiqiao.meetings.records.snapshot import content_of
+from xiqiao.meetings.records.display import Record
+from xiqiao.meetings.workflow.content import content_of, record_of
 
 PAGE = "/meetings/1/minutes"
 CRITICISM = "李丽华：何炳坤开展批评不够大胆。"

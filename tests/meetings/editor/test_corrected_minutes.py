@@ -11,7 +11,7 @@ from xiqiao.core.papers.blocks import text_of
 from xiqiao.meetings.papers.record import record_papers
 from xiqiao.meetings.papers.summary import summary_paper
 from xiqiao.meetings.proposals.answers import answer_task
-from xiqiao.meetings.records.display import record_of
+from xiqiao.meetings.workflow.content import record_of
 
 RIGHT = """时间：2026年12月11日 19:30
 地点：东一祠堂

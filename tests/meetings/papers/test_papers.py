@@ -18,9 +18,9 @@ from xiqiao.core.papers.blocks import text_of
 from xiqiao.meetings.models import MINUTES
 from xiqiao.meetings.papers.blocks import stored_item_blocks
 from xiqiao.meetings.papers.record import first_sheet_blocks, record_papers
-from xiqiao.meetings.records.display import record_of
 from xiqiao.meetings.settings import LECTURE_APART
 from xiqiao.meetings.votes.models import Assessment, Grade
+from xiqiao.meetings.workflow.content import record_of
 
 DAY = ago(3)
 

@@ -10,8 +10,8 @@ from tests.meetings.helpers import loaded
 from tests.meetings.posts import POSTS, TRIED_ELSEWHERE, full_record, sound_post
 from xiqiao.audit.models import Entry
 from xiqiao.meetings.models import MeetingState
-from xiqiao.meetings.records.snapshot import digest_now
 from xiqiao.meetings.workflow.actions import archive
+from xiqiao.meetings.workflow.content import digest_now
 
 FORM_PAGES = [
     "minutes",

@@ -11,9 +11,10 @@ from xiqiao.core.db import db
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.records.redaction import without_criticism
-from xiqiao.meetings.records.snapshot import content_in, content_of
+from xiqiao.meetings.records.snapshot import content_in
 from xiqiao.meetings.tasks.queries import outcome_text
 from xiqiao.meetings.votes.actions import take_vote
+from xiqiao.meetings.workflow.content import content_of
 
 CAME_OF_IT = "三月起不再迟到。"
 DISSENT = "何某说张某总是迟到。"

@@ -3,7 +3,7 @@
 from tests.actions import confirm
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import ready
-from xiqiao.meetings.records.display import record_of
+from xiqiao.meetings.workflow.content import record_of
 
 
 def test_record_number_can_be_set_or_cleared_and_is_kept_if_the_field_is_absent(visitor, in_db):

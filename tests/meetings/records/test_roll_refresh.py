@@ -10,9 +10,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.papers.blocks import text_of
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.papers.assessments import grades_paper
-from xiqiao.meetings.records.display import record_of
 from xiqiao.meetings.records.roll_refresh import pending_roll_changes, refresh_roll
-from xiqiao.meetings.records.snapshot import content_of
 from xiqiao.meetings.votes.actions import take_vote
 from xiqiao.meetings.votes.assessments import (
     fingerprint,
@@ -22,6 +20,7 @@ from xiqiao.meetings.votes.assessments import (
 )
 from xiqiao.meetings.votes.models import Assessment, Grade
 from xiqiao.meetings.votes.voting import CandidateResult
+from xiqiao.meetings.workflow.content import content_of, record_of
 from xiqiao.meetings.yearbook.figures import YearFigures
 from xiqiao.members.facts import FactKind
 from xiqiao.members.register.fact_queries import facts_of

@@ -19,8 +19,8 @@ from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import day
 from xiqiao.meetings.attendance.roll_names import among_members
 from xiqiao.meetings.models import Task, TaskOwner
-from xiqiao.meetings.records.snapshot import content_of
 from xiqiao.meetings.tasks.queries import working_days_late
+from xiqiao.meetings.workflow.content import content_of
 
 HELD = ago(40)
 DUE = ago(35)

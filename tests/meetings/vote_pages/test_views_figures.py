@@ -4,7 +4,7 @@ from tests.meetings.helpers import loaded
 from tests.meetings.vote_pages.helpers import EDIT, fields_of, take, url
 from tests.meetings.votes.helpers import line_of, mark
 from xiqiao.meetings.records.retention import retention_of
-from xiqiao.meetings.records.snapshot import content_of
+from xiqiao.meetings.workflow.content import content_of
 
 
 def test_vote_time_is_required_once_somebody_arrived_late(feng, in_db):

@@ -16,11 +16,12 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.display.formatting import day, moment
 from xiqiao.former.numbering import first_kind_id, numbers_of
 from xiqiao.meetings.models import Confirmation, MeetingState, Source, Task
-from xiqiao.meetings.records.display import Record, record_of
+from xiqiao.meetings.records.display import Record
 from xiqiao.meetings.records.phone_uploads import open_upload
-from xiqiao.meetings.records.snapshot import content_in, content_of
+from xiqiao.meetings.records.snapshot import content_in
 from xiqiao.meetings.tasks.actions import close_task_unchecked, correct_task, reopen_task, withdraw_task
 from xiqiao.meetings.workflow.actions import archive, finalise_external, give_back
+from xiqiao.meetings.workflow.content import content_of, record_of
 
 
 def test_record_cannot_be_finalised_if_incomplete_or_before_the_meeting_ends(context):

@@ -9,8 +9,8 @@ from tests.meetings.ready import a_vote, awaiting, criticised, finalised, leaves
 from tests.members.people import enrol
 from xiqiao.meetings.models import Meeting, MeetingState
 from xiqiao.meetings.queries import can_chair_sign_in
-from xiqiao.meetings.records.display import record_of
 from xiqiao.meetings.records.redaction import WITHHELD
+from xiqiao.meetings.workflow.content import record_of
 from xiqiao.members.facts import FactKind
 
 RECORD, CONFIRMATION = "/meetings/1", "/meetings/1/confirmation"

@@ -11,10 +11,9 @@ from xiqiao.core.clock import now
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.meetings.documents.views import print_many
 from xiqiao.meetings.models import Meeting
-from xiqiao.meetings.records.display import read_record
-from xiqiao.meetings.records.snapshot import digest_now
 from xiqiao.meetings.views import RecordFilter, ticked_records
 from xiqiao.meetings.workflow.bulk import ARCHIVE, CONFIRM, Transition, apply_to_each
+from xiqiao.meetings.workflow.content import digest_now, read_record
 
 bp = Blueprint("transition_many", __name__, url_prefix="/meetings/many")
 

@@ -22,7 +22,7 @@ from xiqiao.meetings.records.creation import (
 )
 from xiqiao.meetings.records.items import refuse_settled_sitting
 from xiqiao.meetings.records.roll_refresh import refresh_roll
-from xiqiao.meetings.records.snapshot import content_of
+from xiqiao.meetings.records.snapshot import snapshot_of
 from xiqiao.meetings.records.version_differences import differences
 from xiqiao.organisation.models import Unit
 
@@ -88,7 +88,7 @@ def _shared_facts(facts: Outline | Sitting) -> tuple[object, ...]:
 def write_facts(meeting: Meeting, outline: Outline, *, by: Person | None) -> None:
     """Store the facts and log the changes, if there are any. The caller has checked them."""
     sitting = meeting.sitting
-    old_content = content_of(meeting)
+    old_content = snapshot_of(meeting)
     write_shared_facts(sitting, outline)
     if outline.number is not None:
         meeting.number = outline.number or None
@@ -103,7 +103,7 @@ def write_facts(meeting: Meeting, outline: Outline, *, by: Person | None) -> Non
         sitting.year = outline.year
     changes = {
         difference.label: (difference.old, difference.new)
-        for difference in differences(old_content, content_of(meeting))
+        for difference in differences(old_content, snapshot_of(meeting))
     }
     if changes:
         sitting.bump_version()

@@ -36,8 +36,9 @@ from xiqiao.meetings.policy import is_chair_of
 from xiqiao.meetings.records.creation import refuse_second_record
 from xiqiao.meetings.records.phone_uploads import close_uploads
 from xiqiao.meetings.records.roll_refresh import refresh_roll
-from xiqiao.meetings.records.snapshot import Content, content_of, digest_now, digest_of
+from xiqiao.meetings.records.snapshot import Content, digest_of
 from xiqiao.meetings.tasks.actions import close_task_unchecked, reopen_task
+from xiqiao.meetings.workflow.content import content_of, digest_now
 from xiqiao.meetings.workflow.readiness import finalising_errors
 
 #: Confirmation text of a record that is kept elsewhere. No chair confirms it here, and it is stored as PAPER.

@@ -8,8 +8,8 @@ from xiqiao.core.authority import No, Person, verdict
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.models import Meeting, MeetingState
-from xiqiao.meetings.records.snapshot import digest_now
 from xiqiao.meetings.workflow.actions import archive, confirm, confirmation_by
+from xiqiao.meetings.workflow.content import digest_now
 
 
 @dataclass(frozen=True)

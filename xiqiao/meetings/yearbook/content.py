@@ -14,7 +14,8 @@ from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.duties.queries import board_of, year_of
 from xiqiao.meetings.models import Meeting
-from xiqiao.meetings.records.display import Record, record_of
+from xiqiao.meetings.records.display import Record
+from xiqiao.meetings.workflow.content import record_of
 from xiqiao.meetings.yearbook.actions import count_records_of_year, records_of_year
 from xiqiao.members.models import Member
 from xiqiao.members.posts.holders import in_office

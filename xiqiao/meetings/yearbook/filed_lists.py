@@ -14,9 +14,9 @@ from xiqiao.imports.exports.workbooks import Sheet, Value, write_workbook
 from xiqiao.meetings.models import Meeting, Source, Task
 from xiqiao.meetings.papers.record import sheet_title
 from xiqiao.meetings.policy import is_from_criticism
-from xiqiao.meetings.records.display import record_of
 from xiqiao.meetings.records.retention import retention_of
 from xiqiao.meetings.tasks.actions import due_text
+from xiqiao.meetings.workflow.content import record_of
 
 
 class FiledList(NamedTuple):

@@ -13,8 +13,8 @@ from xiqiao.imports.exports.workbooks import Value
 from xiqiao.meetings.documents.views import back_to_documents
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.queries import visible_meeting
-from xiqiao.meetings.records.display import read_record
 from xiqiao.meetings.unit_choice import unit_for
+from xiqiao.meetings.workflow.content import read_record
 from xiqiao.meetings.yearbook.actions import records_of_year
 from xiqiao.meetings.yearbook.filed_lists import RECTIFICATION, filed_page, rectification_rows
 from xiqiao.meetings.yearbook.views import YearQuery, back_to_year
