@@ -181,7 +181,7 @@ def test_desk_asks_for_the_previous_yearbook_with_a_deadline_of_january_10(as_re
         final(short, LAST)
     title, due = f"请报送{LAST.year}年支部工作手册", date(LAST.year + 1, 1, 10)
     assert lines(person("feng"), "报送手册") == [(title, "东一", f"/meetings/books/4?year={LAST.year}", due)]
-    assert lines(person("lin"), "报送手册") == [(title, "东一、西一", "/meetings/books", due)]
+    assert lines(person("lin"), "报送手册") == [(title, "东一、西一", f"/meetings/books?year={LAST.year}", due)]
 
 
 def test_due_task_moves_to_the_desk_of_the_branch_when_its_owner_dies(as_recorder, person):

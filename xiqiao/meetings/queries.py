@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, bindparam, or_, select
+from sqlalchemy import ColumnElement, Select, and_, bindparam, or_, select
 from sqlalchemy.orm import aliased, joinedload, selectinload
 from sqlalchemy.orm.attributes import instance_state, set_committed_value
 
@@ -21,7 +21,7 @@ from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.attendance.models import Attendance
 from xiqiao.meetings.models import SETTLED, AgendaItem, Meeting, MeetingState, RecordFile, Sitting, Task
-from xiqiao.meetings.policy import is_kept_in
+from xiqiao.meetings.policy import CRITICISM_KINDS, is_kept_in
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
@@ -118,6 +118,21 @@ def is_in_year(year: int) -> ColumnElement[bool]:
     return Meeting.day.between(date(year, 1, 1), date(year, 12, 31))
 
 
+def counts_in_year(year: int, kind_id: int | None = None) -> ColumnElement[bool]:
+    """SQL: the record counts in that year: a 组织生活会 or 民主评议 by its 年度 if it has one, others by their day.
+
+    A record of both sorts may count in two years. With `kind_id`, only that kind of the record decides.
+    """
+    kinds = [Kind.id == kind_id] if kind_id else []
+    is_for_this_year = Sitting.year == year
+    if kind_id:
+        is_for_this_year &= Sitting.kinds.any(and_(Kind.key.in_(CRITICISM_KINDS), *kinds))
+    is_for_another_year = (Sitting.year != year) & ~Sitting.kinds.any(and_(Kind.key.not_in(CRITICISM_KINDS), *kinds))
+    is_near = Meeting.day.between(date(year, 1, 1), date(year + 1, 12, 31))  # for the index of unit and day
+    counts_by_day = is_in_year(year) & ~Meeting.sitting.has(is_for_another_year)
+    return is_near & (Meeting.sitting.has(is_for_this_year) | counts_by_day)
+
+
 def filter_records(
     statement: Select[Meeting], unit_name: str | None, kind_id: int | None, state: str | None, year: int | None
 ) -> Select[Meeting]:
@@ -129,7 +144,7 @@ def filter_records(
     if state:
         statement = statement.where(Meeting.state == MeetingState(state))
     if year:
-        statement = statement.where(is_in_year(year))
+        statement = statement.where(counts_in_year(year, kind_id))
     return statement
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from flask import Response
+from flask import Response, url_for
 
 from xiqiao.core.authority import require, require_user
 from xiqiao.core.pages import redirect_to, render_page
@@ -20,15 +20,15 @@ def units_page(
     key: str = "unit",
     back: Sequence[object] = (),
     advice: str = "",
+    arguments: Mapping[str, Any] | None = None,
 ) -> Response:
     """Let the person choose a unit. Each links to `endpoint`, with its id as the argument named by `key`.
 
     `back` has the address and label of the link to the previous page, and optionally whether it uses the history of
-    the browser. `advice` is a sentence for people whose unit is not listed.
+    the browser. `advice` is a sentence for people whose unit is not listed. Each link also has the `arguments`.
     """
-    return render_page(
-        "meetings/units.html", heading=heading, units=units, endpoint=endpoint, key=key, back=back, advice=advice
-    )
+    links = [(unit, url_for(endpoint, **{key: unit.id, **(arguments or {})})) for unit in units]
+    return render_page("meetings/units.html", heading=heading, links=links, back=back, advice=advice)
 
 
 def unit_for(rule: str, unit_id: int) -> Unit:
@@ -39,8 +39,8 @@ def unit_for(rule: str, unit_id: int) -> Unit:
 
 
 def own_units_page(heading: str, endpoint: str, arguments: Mapping[str, Any] | None = None) -> Response:
-    """Let the person choose one of their units, or redirect to it with `arguments` if they have only one."""
+    """Let the person choose one of their units, or redirect to it if they have only one. Both keep `arguments`."""
     units = units_of_roles(require_user())
     if len(units) == 1:
         return redirect_to(endpoint, unit_id=units[0].id, **arguments or {})
-    return units_page(heading=heading, units=units, endpoint=endpoint, key="unit_id")
+    return units_page(heading=heading, units=units, endpoint=endpoint, key="unit_id", arguments=arguments)

@@ -73,7 +73,7 @@ def test_exported_matter_list_is_sorted_by_nearest_deadline(visitor, in_db, matt
         begun_on,
     )
     assert rows[2][7:9] == (None, None), "it is over"
-    assert in_db(lambda: logged_facts("access.matters_exported")) == [("温家兴", 3, "情况=all、种类=small")]
+    assert in_db(lambda: logged_facts("access.matters_exported")) == [("温家兴", 3, "情况=全部、种类=微实事")]
     assert [(*row[4:7], row[9], bool(row[11])) for row in rows] == [
         (BRANCH, VILLAGE, "受理", "按期", False),
         (BRANCH, VILLAGE, "答复", "按期", False),

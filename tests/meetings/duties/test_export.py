@@ -13,8 +13,9 @@ from tests.meetings.helpers import at, loaded, task_given
 from tests.meetings.papers.helpers import name_of, rows_in, sheets_in
 from tests.meetings.ready import ready
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 from xiqiao.meetings.external.upper_platform import set_platform_tick
-from xiqiao.meetings.models import Source
+from xiqiao.meetings.models import MINUTES, AgendaItem, Source
 
 HELD = ago(40)
 LAST = today().year - 1
@@ -36,10 +37,10 @@ def test_the_list_of_records_has_a_row_for_each_record_that_the_filter_finds(vis
         == """\
 # 会议记录列表
 会议记录列表
-单位|日期|名称|类别|状态|来源|应到|实到|主持人|记录人|第几次|定稿时间|已录上级平台
-中共西樵镇樵东村东一经济社支部委员会|YEAR-06-01|乙会|党课、主题党日|草稿|本系统记录|||温家兴|冯月好
-中共西樵镇樵东村东一经济社支部委员会|YEAR-05-08|甲会|支部党员大会|已定稿|上级平台|12|11|||1|YEAR-07-01 07:30|YEAR-08-01
-说明：冯月好 于 TODAY 导出，共 2 份。含个人信息，用后妥善保管。"""
+单位|日期|名称|类别|状态|来源|应到|实到|主持人|记录人|第几次|定稿时间|已录上级平台|村（社区）|地点|主题
+中共西樵镇樵东村东一经济社支部委员会|YEAR-06-01|乙会|党课、主题党日|草稿|本系统记录|||温家兴|冯月好||||樵东村|东一党群服务站|修缮党群服务站
+中共西樵镇樵东村东一经济社支部委员会|YEAR-05-08|甲会|支部党员大会|已定稿|上级平台|12|11|||1|YEAR-07-01 07:30|YEAR-08-01|樵东村||甲会
+说明：冯月好 于 TODAY 导出，共 2 份。含个人信息，用后妥善保管。筛选条件：全部。"""
     )
     monkeypatch.setattr("xiqiao.meetings.duties.export.MOST_ROWS", 1)
     assert [row[2] for row in rows_in(feng.client.get("/meetings/list.xlsx?state=final"))] == ["甲会", None]
@@ -53,6 +54,17 @@ def test_exported_list_has_only_records_the_user_may_read(visitor, begin):
     for login, titles in (("feng", ["东一的草稿"]), ("jie", ["西一的草稿"]), ("hebo", []), ("gu", [])):
         *rows, _ = rows_in(visitor(login).client.get("/meetings/list.xlsx"))
         assert [row[2] for row in rows] == titles, login
+
+
+@pytest.mark.both_engines
+def test_exported_subjects_of_criticism_are_only_for_its_readers(visitor, in_db):
+    with in_db:
+        meeting = final("东一", HELD, "life_meeting", title="组织生活会")
+        about = {"changed_at": now(), "changed_by_name": "冯月好", "subjects": "某同志的问题", "is_criticism": True}
+        db.session.add(AgendaItem(sitting_id=meeting.sitting_id, position=0, title=MINUTES, **about))
+    for login, subject in (("feng", "某同志的问题"), ("lin", "某同志的问题"), ("liang", None), ("chen", None)):
+        row, _ = rows_in(visitor(login).client.get("/meetings/list.xlsx"))
+        assert row[-1] == subject, login
 
 
 def test_task_export_follows_the_pages_filter(visitor, in_db):
@@ -125,7 +137,7 @@ def test_the_workbook_of_a_village_has_totals_and_the_duties_that_are_not_met(vi
         == """\
 # 应开会议
 中共西樵镇樵东村总支部委员会YEAR年第2季度应开会议
-会议|时间|截止|应开的支部、党小组|没有完成的|情况
+会议|时间|截止|应开的支部、党小组|没有完成的|情况|另有未计入的|未计入的原因
 主题党日|YEAR年4月|YEAR-04-30|2|2|逾期
 主题党日|YEAR年5月|YEAR-05-31|2|1|逾期
 主题党日|YEAR年6月|YEAR-06-30|2|2|逾期

@@ -104,6 +104,7 @@ def test_yearbook_shows_the_branch_as_it_was_at_the_end_of_the_year(visitor, in_
 预备党员|2|YEAR年12月31日的情况
 应到人数|应到 3 人（正式 1 人、预备 2 人），应到会有表决权 1 人，应到会有选举权 1 人。|YEAR年12月31日的情况
 林素芬 于 TODAY 生成。含个人信息，用后妥善保管。批评与自我批评的内容不在其中。
+还有 1 份记录没有定稿，不在手册里。
 # 党员名册
 新村支部YEAR年党员名册
 序号|姓名|性别|身份|入党日期|转正日期|党小组
@@ -152,11 +153,13 @@ def test_yearbook_shows_the_branch_as_it_was_at_the_end_of_the_year(visitor, in_
 党课||0|1
 主题党日||0|0
 组织生活会||0|0
+本支部的启用日期是YEAR年10月1日，启用满一个整月才计应开次数，此前的不计；补录的会议照样计入已开。未计入应开（启用以前）：党小组会 36 次。
 # 任务
 新村支部YEAR年任务
 会议日期|任务|问题|责任人|期限|办结日期|结果
 YEAR-10-08|量路|路窄|何某|YEAR-11-01|TODAY|量好了
-YEAR-10-08|买灯||何某||未办结"""
+YEAR-10-08|买灯||何某||未办结
+有 1 份记录是简录或导入的，不登记任务，会议交办任务不含这些会议。"""
     )
     assert in_db(lambda: logged("access.")) == [BOOK_EXPORTED]
 
@@ -193,9 +196,9 @@ def test_yearbook_of_an_empty_branch_labels_missing_data_as_not_registered(visit
 成立日期\t没有登记\t
 党小组\t没有设党小组\t
 任职\t没有登记\t2026年3月9日的情况
-正式党员\t0\t2026年3月9日的情况
-预备党员\t0\t2026年3月9日的情况
-应到人数\t应到 0 人（正式 0 人、预备 0 人），应到会有表决权 0 人，应到会有选举权 0 人。\t2026年3月9日的情况
+正式党员\t\t2026年3月9日的情况
+预备党员\t\t2026年3月9日的情况
+应到人数\t没有登记\t2026年3月9日的情况
 没有登记。"""
         )
         address = f"/meetings/books/{village.id}/book"

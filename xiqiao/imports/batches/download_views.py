@@ -44,4 +44,5 @@ def show(kind: str) -> Response:
         further_tables = {}
         period = today().isoformat()
     record_access("access.list_exported", by=current_user, kind=importer.title, count=len(records))
-    return as_download(list_workbook(importer, records, further_tables), f"{importer.title} {period}.xlsx")
+    workbook = list_workbook(importer, records, further_tables, f"筛选条件：年度={period}" if likely_year else "")
+    return as_download(workbook, f"{importer.title} {period}.xlsx")

@@ -39,13 +39,13 @@ def list_file() -> Response:
     matter_filter = MatterFilter.read()
     query = filtered_matters(matter_filter, current_user).options(*ROW, selectinload(Matter.steps))
     matters = read_for_workbook(query, f"符合条件的事项多于 {MOST_ROWS} 件，请先筛选。")
-    arguments = matter_filter.filter_arguments()
-    filters = "、".join(f"{matter_filter[name].label.text}={value}" for name, value in arguments.items())
-    record_access("access.matters_exported", by=current_user, count=len(matters), filters=filters or "全部")
+    conditions = matter_filter.conditions_text
+    record_access("access.matters_exported", by=current_user, count=len(matters), filters=conditions)
     countdown = countdown_today()
     rows = [list_row(matter, countdown.lamp(matter)) for matter in matters]
     heads = list(rows[0]) if rows else ["没有符合条件的事项"]
-    return list_download("办事列表", headers=heads, rows=[list(row.values()) for row in rows], measure_word="件")
+    cells = [list(row.values()) for row in rows]
+    return list_download("办事列表", headers=heads, rows=cells, measure_word="件", conditions=conditions)
 
 
 @papers_at(bp, "/decisions", "xlsx")

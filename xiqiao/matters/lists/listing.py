@@ -7,7 +7,7 @@ from wtforms.validators import Length, Optional
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.fields import choices, of_enum
-from xiqiao.core.filters import PageNumber
+from xiqiao.core.filters import LoggedFilter, PageNumber
 from xiqiao.imports.exports.workbooks import Value
 from xiqiao.matters import queries
 from xiqiao.matters.deadlines import Lamp, countdown_today
@@ -22,7 +22,7 @@ from xiqiao.rulebook.queries import in_force
 ANY = choices([("", "全部")])
 
 
-class MatterFilter(PageNumber):
+class MatterFilter(LoggedFilter, PageNumber):
     words = StringField("关键词", [Optional(), Length(max=60)], default="")
     state = SelectField(
         "情况",

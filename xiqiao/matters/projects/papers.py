@@ -40,7 +40,9 @@ def list_paper(title: str, rows: list[list[str]]) -> Paper:
 
 def list_workbook(title: str, rows: list[list[str]], exported_by: str, on: date) -> bytes:
     footer = f"说明：{exported_by} 于 {on:%Y-%m-%d} 导出，共 {len(rows)} 个项目。"
-    return write_workbook([Sheet("重点项目", list(COLUMNS), rows, title=title, footer=[footer], widest=12)])
+    return write_workbook(
+        [Sheet("重点项目", list(COLUMNS), rows, title=title, footer=[footer], widest=12, frozen_columns=2)]
+    )
 
 
 def project_cells(snapshot: ProjectSnapshot) -> dict[str, str]:

@@ -9,12 +9,15 @@ from sqlalchemy import Select
 
 from xiqiao.core.clock import local, today
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import first_five
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.imports.exports.workbooks import Sheet, Value, write_workbook
+from xiqiao.meetings.duties.omissions import by_omission, omissions_text
 from xiqiao.meetings.duties.periods import Period
 from xiqiao.meetings.duties.queries import board_of
-from xiqiao.meetings.duties.rules import Duty, DutyBoard
+from xiqiao.meetings.duties.rules import Duty, DutyBoard, DutyLine, DutyState
 from xiqiao.meetings.models import Meeting, Task
 from xiqiao.meetings.unit_queries import is_branch_or_group
 from xiqiao.organisation.models import Unit
@@ -33,14 +36,16 @@ def read_for_workbook(statement: Select[T], too_many_text: str) -> list[T]:
 
 
 def list_download(
-    title: str, *, headers: Sequence[str], rows: Sequence[Sequence[Value]], measure_word: str
+    title: str, *, headers: Sequence[str], rows: Sequence[Sequence[Value]], measure_word: str, conditions: str = ""
 ) -> Response:
-    """Send a list as a workbook whose footer says who exported it and when.
+    """Send a list as a workbook whose footer says who exported it, when, and with which filter (`conditions`).
 
     `measure_word` follows the number of rows, such as 份.
     """
     count_text = f"{len(rows)} {measure_word}"
     footer = f"说明：{current_user.name} 于 {today():%Y-%m-%d} 导出，共 {count_text}。含个人信息，用后妥善保管。"
+    if conditions:
+        footer += f"筛选条件：{conditions}。"
     sheet = Sheet(title, headers, rows, title=title, footer=[footer])
     return as_download(write_workbook([sheet]), f"{title} {today()}.xlsx")
 
@@ -102,6 +107,7 @@ def duty_workbook(unit: Unit, period: Period) -> bytes:
         lacking = board.lacking(today())
         if len(lacking) > MOST_ROWS:
             raise RuleBroken(f"没有完成的多于 {MOST_ROWS} 项，请按季度导出。")
+        footer += omissions_text(board.omitted, board.names)
         sheets = [
             Sheet(name="应开会议", headers=SUMMARY_HEADERS, rows=_summary_rows(board), title=title, footer=[footer]),
             _duty_sheet(name="待办和逾期", title=f"{title}：待办和逾期", board=board, duties=lacking, footer=footer),
@@ -109,10 +115,11 @@ def duty_workbook(unit: Unit, period: Period) -> bytes:
     return write_workbook(sheets)
 
 
-SUMMARY_HEADERS = ("会议", "时间", "截止", "应开的支部、党小组", "没有完成的", "情况")
+SUMMARY_HEADERS = ("会议", "时间", "截止", "应开的支部、党小组", "没有完成的", "情况", "另有未计入的", "未计入的原因")
 
 
 def _summary_rows(board: DutyBoard) -> list[list[Value]]:
+    omitted = grouped_rows(((duty.period, duty.rule), duty) for duty in board.omitted)
     return [
         [
             board.name(line.rule),
@@ -120,10 +127,20 @@ def _summary_rows(board: DutyBoard) -> list[list[Value]]:
             line.period.until.isoformat(),
             line.counted,
             line.lacking,
-            line.state.label,
+            *_state_cells(line, omitted[line.period, line.rule]),
         ]
         for line in board.lines(today())
     ]
+
+
+def _state_cells(line: DutyLine, omitted: Sequence[Duty]) -> list[Value]:
+    """Return the state, and the units that the line leaves out. It is never 已完成 while a meeting is unknown."""
+    is_unknown = line.state is DutyState.MET and any(not duty.is_waived for duty in omitted)
+    reasons = (
+        f"{omission.label}：{first_five(duty.debtor.name for duty in duties)}"
+        for omission, duties in by_omission(omitted).items()
+    )
+    return ["有单位未计入" if is_unknown else line.state.label, len(omitted) or None, "\n".join(reasons)]
 
 
 DUTY_HEADERS = ("单位", "会议", "时间", "截止", "应开次数", "情况", "还差次数", "记录日期", "不计的原因")

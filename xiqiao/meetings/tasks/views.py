@@ -156,7 +156,9 @@ def list_file() -> Response:
     record_access("access.tasks_exported", by=current_user, count=len(listed_rows), filters=form.conditions_text)
     calendar = known_days()
     rows = [task_cells(task, working_days_late(task, today(), calendar)) for task in listed_rows]
-    return list_download(form.title, headers=TASK_HEADERS, rows=rows, measure_word="项")
+    return list_download(
+        form.title, headers=TASK_HEADERS, rows=rows, measure_word="项", conditions=form.conditions_text
+    )
 
 
 @bp.get("/tasks/<int:task_id>")

@@ -18,9 +18,16 @@ from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.attendance.models import Attendance
 from xiqiao.meetings.duties.counted_records import kinds_with_too_few
 from xiqiao.meetings.duties.kind_table import kind_names
-from xiqiao.meetings.duties.queries import PARTY_DAY, THREE_AND_ONE, board_of, in_use_since, year_of
+from xiqiao.meetings.duties.queries import (
+    PARTY_DAY,
+    THREE_AND_ONE,
+    board_of,
+    board_omissions_text,
+    in_use_since,
+    year_of,
+)
 from xiqiao.meetings.duties.rules import Duty, DutyState
-from xiqiao.meetings.models import OPEN, SETTLED, Meeting, Sitting, Task
+from xiqiao.meetings.models import OPEN, SETTLED, Meeting, Sitting, Source, Task
 from xiqiao.meetings.policy import CRITICISM_KINDS
 from xiqiao.meetings.queries import is_in_year
 from xiqiao.meetings.votes.models import Assessment, Grade
@@ -33,6 +40,8 @@ from xiqiao.organisation.queries import ids_inside, is_inside, states_on
 MAIN_KINDS = (*THREE_AND_ONE, *PARTY_DAY, "life_meeting")
 #: Kind of meeting whose attendance is counted.
 ATTENDED_KIND = "members_meeting"
+#: Names of the figures that come from the register of members.
+_FROM_REGISTER = ("members", "admitted", "confirmed", "moved_in", "moved_out")
 
 
 @dataclass
@@ -42,13 +51,37 @@ class UnitFigures:
     #: Final records by the key of their kind. A record of two kinds counts for both.
     meetings: Counter[str] = field(default_factory=Counter)
     grades: Counter[Grade] = field(default_factory=Counter)
-    #: The other figures, by the names in `year_texts.COUNT_HEADS`.
+    #: The other figures, by the names in `year_texts.COUNT_HEADS`, and counts of the records that lack one of them.
     counts: Counter[str] = field(default_factory=Counter)
 
     @property
     def three_and_one(self) -> int:
         """Return the number of 三会一课."""
         return sum(self.meetings[key] for key in THREE_AND_ONE)
+
+    def entered(self, name: str) -> int | None:
+        """Return one of the `counts`; None if it would be 0 only because nobody entered it."""
+        counts = self.counts
+        if counts[name]:
+            return counts[name]
+        if name in _FROM_REGISTER:
+            is_unknown = counts["branches"] and not counts["members"]
+        elif name in ("tasks", "closed_tasks"):
+            is_unknown = counts["brief_records"] and not counts["full_records"]
+        else:
+            is_unknown = counts[f"without_{name}"] > 0
+        return None if is_unknown else 0
+
+    def shown(self, name: str) -> str:
+        """Return `entered` as text for a page, with a dash for an unknown figure."""
+        count = self.entered(name)
+        return "—" if count is None else str(count)
+
+    @property
+    def attendance_text(self) -> str:
+        """Return 到会率 of the 党员大会 that have both 应到 and 实到; a dash if there is none."""
+        expected = self.counts["paired_expected"]
+        return f"{round(100 * self.counts['paired_present'] / expected, 1):g}%" if expected else "—"
 
 
 def sum_of(rows: Iterable["UnitRow"]) -> UnitFigures:
@@ -71,6 +104,7 @@ class YearFigures:
     def __init__(self, unit: Unit, year: int, today: date) -> None:
         self.unit = unit
         self.year = year
+        self.today = today
         #: Members and branches are counted on this day.
         self.last_day = min(date(year, 12, 31), today)
         self.kind_names = kind_names()
@@ -105,28 +139,31 @@ class YearFigures:
         branches = (unit for unit, figures in self.rows if unit.form in BRANCH_FORMS or figures.counts["branches"])
         return grouped_rows((self.child_of(branch), branch) for branch in branches if branch is not self.unit)
 
+    def row_id(self, unit_id: int) -> int:
+        """Return the id of the unit in whose row this one counts. That of a 党小组 is its branch."""
+        below = self.units[unit_id]
+        is_group_of_row = below.kind is UnitKind.PARTY_GROUP and below.parent_id in self.units
+        return below.parent_id if is_group_of_row and below.parent_id else unit_id
+
     def _read_figures(self) -> Mapping[int, UnitFigures]:
         figures = defaultdict[int, UnitFigures](UnitFigures)
 
         def row_of(unit_id: int) -> UnitFigures:
-            below = self.units[unit_id]
-            is_group_of_row = below.kind is UnitKind.PARTY_GROUP and below.parent_id in self.units
-            return figures[below.parent_id if is_group_of_row and below.parent_id else unit_id]
+            return figures[self.row_id(unit_id)]
 
         is_own = Meeting.unit_id.in_(ids_inside([self.unit.path]))
         is_final = and_(is_own, Meeting.state.in_(SETTLED))
-        for unit_id, key, count, expected, present in _meetings(is_final, self.year):
+        for unit_id, key, count, *attendance in _meetings(is_final, self.year):
             row_of(unit_id).meetings[key] += count
             if key == ATTENDED_KIND:
-                row_of(unit_id).counts.update(expected=expected or 0, present=present or 0)
+                row_of(unit_id).counts.update(dict(zip(_ATTENDANCE, attendance, strict=True)))
         for record, key in self.too_few:
             row_of(record.unit_id).meetings[key] -= 1
         for (unit_id, _), grade in _grades(is_final, self.year).items():
             row_of(unit_id).grades[grade] += 1
-        tasks = select(Meeting.unit_id, func.count(Task.id), func.count(Task.closed_on)).join(Meeting.tasks)
-        tasks = tasks.where(is_final, is_in_year(self.year)).group_by(Meeting.unit_id)
-        for unit_id, count, closed_count in db.session.execute(tasks):
+        for unit_id, source, record_count, count, closed_count in _tasks(is_final, self.year):
             row_of(unit_id).counts.update(tasks=count, closed_tasks=closed_count)
+            row_of(unit_id).counts["full_records" if source is Source.HERE else "brief_records"] += record_count
         waiting = select(Meeting.unit_id, func.count()).join(Meeting.sitting).where(is_own, Meeting.state.in_(OPEN))
         waiting = waiting.where(is_in_year(self.year) | (Sitting.year == self.year))
         for unit_id, count in db.session.execute(waiting.group_by(Meeting.unit_id)):
@@ -155,12 +192,31 @@ def _kinds_counted_in(year: int) -> Select[str, date]:
     )
 
 
+_HAS_BOTH_FIGURES = Meeting.expected.is_not(None) & Meeting.present.is_not(None)
+#: Sums of attendance by their names in `UnitFigures.counts`. An imported record may lack either figure.
+_ATTENDANCE = {
+    "expected": func.coalesce(func.sum(Meeting.expected), 0),
+    "present": func.coalesce(func.sum(Meeting.present), 0),
+    "without_expected": func.count() - func.count(Meeting.expected),
+    "without_present": func.count() - func.count(Meeting.present),
+    "unpaired": func.count().filter(~_HAS_BOTH_FIGURES),
+    "paired_expected": func.coalesce(func.sum(Meeting.expected).filter(_HAS_BOTH_FIGURES), 0),
+    "paired_present": func.coalesce(func.sum(Meeting.present).filter(_HAS_BOTH_FIGURES), 0),
+}
+
+
 def _meetings(is_counted: ColumnElement[bool], year: int) -> Sequence[Any]:
-    """Return unit id, key of the kind, number of records, and the sums of 应到 and 实到."""
-    query = _kinds_counted_in(year).with_only_columns(
-        Meeting.unit_id, Kind.key, func.count(), func.sum(Meeting.expected), func.sum(Meeting.present)
-    )
+    """Return unit id, key of the kind, number of records, and the sums of `_ATTENDANCE`."""
+    query = _kinds_counted_in(year).with_only_columns(Meeting.unit_id, Kind.key, func.count(), *_ATTENDANCE.values())
     return db.session.execute(query.where(is_counted).group_by(Meeting.unit_id, Kind.key)).all()
+
+
+def _tasks(is_counted: ColumnElement[bool], year: int) -> Sequence[Any]:
+    """Return unit id, source of the records, and the numbers of records, of their tasks and of the closed ones."""
+    counts = func.count(Meeting.id.distinct()), func.count(Task.id), func.count(Task.closed_on)
+    query = select(Meeting.unit_id, Meeting.source, *counts).outerjoin(Meeting.tasks)
+    query = query.where(is_counted, is_in_year(year)).group_by(Meeting.unit_id, Meeting.source)
+    return db.session.execute(query).all()
 
 
 def _grades(is_counted: ColumnElement[bool], year: int) -> dict[tuple[int, int], Grade]:
@@ -187,36 +243,96 @@ class KindLine(NamedTuple):
     late: Sequence[Duty]
     #: Names of the units that owe such meetings.
     debtors: Sequence[str] = ()
+    #: Key of the kind.
+    key: str = ""
+    #: Number of missing meetings whose time is not over.
+    pending: int = 0
+    #: Duties that are left out of `owed`.
+    omitted: Sequence[Duty] = ()
+
+    @property
+    def is_owed(self) -> bool:
+        """Return whether the rules ask for such meetings, even if none of them is counted."""
+        return bool(self.owed or self.omitted)
 
 
 def kind_lines(figures: YearFigures, today: date) -> Iterator[KindLine]:
     """Yield the kinds that a branch and its 党小组 held or owed."""
-    branch = figures.unit
-    own_ids = {branch.id} | {
-        key
-        for key, below in figures.units.items()
-        if below.kind is UnitKind.PARTY_GROUP and below.parent_id == branch.id
-    }
-    records = _kinds_counted_in(figures.year).where(Meeting.unit_id.in_(own_ids), Meeting.state.in_(SETTLED))
-    days = grouped_rows(db.session.execute(records))
+    yield from kind_lines_by_unit(figures, today).get(figures.unit.id) or _kind_lines(figures, [], [], today)
+
+
+def kind_lines_by_unit(figures: YearFigures, today: date) -> dict[int, list[KindLine]]:
+    """Map the id of each unit that has a row of figures or a duty to its lines, in the order of the tree."""
+    is_counted = Meeting.unit_id.in_(ids_inside([figures.unit.path])) & Meeting.state.in_(SETTLED)
+    records = db.session.execute(_kinds_counted_in(figures.year).add_columns(Meeting.unit_id).where(is_counted))
+    held = grouped_rows((figures.row_id(unit_id), (key, day)) for key, day, unit_id in records)
     for record, key in figures.too_few:
-        if record.unit_id in own_ids:
-            days[key].remove(record.day)
-    board = board_of([branch.path], year_of(figures.last_day))
+        held[figures.row_id(record.unit_id)].remove((key, record.day))
+    board = board_of([figures.unit.path], year_of(figures.last_day))
     duties = grouped_rows(
-        (duty.rule.kind_key, duty) for duty in board.duties if not duty.why_not and duty.debtor.unit_id in own_ids
+        (figures.row_id(duty.debtor.unit_id), duty) for duty in board.duties if not duty.why_not or duty.omission
     )
+    unit_ids = sorted(
+        {*duties, *(row.unit.id for row in figures.rows)}, key=lambda key: path_order(figures.units[key].path)
+    )
+    return {unit_id: list(_kind_lines(figures, held[unit_id], duties[unit_id], today)) for unit_id in unit_ids}
+
+
+def _kind_lines(
+    figures: YearFigures, held: Iterable[tuple[str, date]], duties: Iterable[Duty], today: date
+) -> Iterator[KindLine]:
+    """Yield the lines of one unit, given the kind and day of each meeting that it held, and its duties."""
+    days = grouped_rows(held)
+    duties_by_kind = grouped_rows((duty.rule.kind_key, duty) for duty in duties)
     for key, name in figures.kind_names.items():
-        if key in MAIN_KINDS or days[key] or duties[key]:
+        if key in MAIN_KINDS or days[key] or duties_by_kind[key]:
             months = Counter(day.month for day in days[key] if day.year == figures.year)
+            counted = [duty for duty in duties_by_kind[key] if not duty.why_not]
             yield KindLine(
                 name,
                 months=[months[month] for month in range(1, 13)],
                 held=len(days[key]),
-                owed=sum(duty.owed for duty in duties[key]),
-                late=[duty for duty in duties[key] if duty.state(today) is DutyState.LATE],
-                debtors=list(dict.fromkeys(duty.debtor.name for duty in duties[key])),
+                owed=sum(duty.owed for duty in counted),
+                late=[duty for duty in counted if duty.state(today) is DutyState.LATE],
+                debtors=list(dict.fromkeys(duty.debtor.name for duty in counted)),
+                key=key,
+                pending=sum(duty.lacking for duty in counted if today <= duty.period.until),
+                omitted=[duty for duty in duties_by_kind[key] if duty.omission],
             )
+
+
+def omitted_duties_text(figures: YearFigures) -> str:
+    """Say how many meetings of the year are left out of 应开, and why; "" if none is."""
+    has_branches = any(row.unit is not figures.unit for row in figures.rows)
+    return board_omissions_text([figures.unit.path], year_of(figures.last_day), counts_branches=has_branches)
+
+
+def brief_records_text(figures: YearFigures) -> str:
+    """Say how many records cannot have tasks; "" if all can."""
+    count = figures.total.counts["brief_records"]
+    return f"有 {count} 份记录是简录或导入的，不登记任务，会议交办任务不含这些会议。" if count else ""
+
+
+def ungraded_text(figures: YearFigures) -> str:
+    """Say how many units held a 民主评议 without entering its grades; "" if none did."""
+    reviewed = [row.figures for row in figures.rows if row.figures.meetings["member_review"]]
+    count = sum(not row.grades for row in reviewed)
+    text = f"开展了民主评议的 {len(reviewed)} 个党组织中，{count} 个没有登记等次（如简录），等次人数不含这些党组织。"
+    return text if count else ""
+
+
+def unknown_figures_texts(figures: YearFigures) -> list[str]:
+    """Return a sentence for each figure other than 应开 and the grades that lacks some units or records."""
+    unpaired = figures.total.counts["unpaired"]
+    unregistered = sum(row.figures.entered("members") is None for row in figures.rows)
+    texts = (
+        f"有 {unpaired} 次党员大会没有登记应到或实到人数：人次只含已登记的，到会率不含这几次。" if unpaired else "",
+        f"有 {unregistered} 个支部在{day_text(figures.last_day)}还没有党员名册，党员数不含这些支部。"
+        if unregistered
+        else "",
+        brief_records_text(figures),
+    )
+    return [text for text in texts if text]
 
 
 def too_few_text(figures: YearFigures) -> str:

@@ -5,7 +5,16 @@ from collections.abc import Iterator
 from xiqiao.core.display.formatting import day
 from xiqiao.imports.exports.workbooks import Sheet, Value, write_workbook
 from xiqiao.meetings.votes.models import Grade
-from xiqiao.meetings.yearbook.figures import UnitFigures, YearFigures
+from xiqiao.meetings.yearbook.figures import (
+    ATTENDED_KIND,
+    UnitFigures,
+    YearFigures,
+    omitted_duties_text,
+    too_few_text,
+    ungraded_text,
+    unknown_figures_texts,
+)
+from xiqiao.meetings.yearbook.owed_sheet import owed_sheet
 
 #: Headings of `UnitFigures.counts`. The workbook puts the meetings after the first two.
 COUNT_HEADS = {
@@ -53,8 +62,9 @@ def _clauses(figures: YearFigures) -> Iterator[list[str]]:
     convened = "、".join(text for key, text in held.items() if key not in ACTIVITIES)
     activities = "、".join(text for key, text in held.items() if key in ACTIVITIES)
     yield [convened and f"召开{convened}", activities and f"开展{activities}"]
-    if counts["expected"]:
-        yield [f"党员大会应到{counts['expected']}人次", f"实到{counts['present']}人次"]
+    if counts["paired_expected"]:
+        which = f"已登记人数的{meetings[ATTENDED_KIND] - counts['unpaired']}次" if counts["unpaired"] else ""
+        yield [f"{which}党员大会应到{counts['paired_expected']}人次", f"实到{counts['paired_present']}人次"]
     changes = {
         "admitted": "接收预备党员{}名",
         "confirmed": "预备党员转正{}名",
@@ -75,13 +85,16 @@ def _clauses(figures: YearFigures) -> Iterator[list[str]]:
 
 
 def year_workbook(figures: YearFigures) -> bytes:
-    """Write a row for each branch, and for each higher unit with records of its own, and their sum."""
+    """Write a row for each branch, and for each higher unit with records of its own, and their sum.
+
+    A second sheet compares what each branch owed and held.
+    """
     kind_keys = figures.kind_keys
 
     def cells(row: UnitFigures) -> dict[str, Value]:
-        counts = [(head, row.counts[name]) for name, head in COUNT_HEADS.items()]
+        counts = [(head, row.entered(name)) for name, head in COUNT_HEADS.items()]
         meetings = [(f"{figures.kind_names[key]}（次）", row.meetings[key]) for key in kind_keys]
-        grades = [(f"评议{grade.label}", row.grades[grade]) for grade in Grade]
+        grades = [(f"评议{grade.label}", row.grades[grade] if row.grades else None) for grade in Grade]
         return dict([*counts[:2], *meetings, *counts[2:], *grades])
 
     rows = [
@@ -89,12 +102,23 @@ def year_workbook(figures: YearFigures) -> bytes:
         for unit, row in figures.rows
     ]
     total = cells(figures.total)
+    notes = (
+        "空格是没有登记，不是 0。不设支委会、党小组的支部不开这两种会，各支部的应开次数见“应开和已开”。",
+        omitted_duties_text(figures),
+        too_few_text(figures),
+        *unknown_figures_texts(figures),
+        ungraded_text(figures),
+    )
     sheet = Sheet(
         "年度情况",
         ["所属", "单位", *total],
         [*rows, ["合计", "", *total.values()]],
         title=f"{figures.unit.short_name}{figures.year}年度情况",
-        footer=[f"支部数、党员数是{day(figures.last_day)}的。按单位顺序排列，不作排名。", HOW_COUNTED],
+        footer=[
+            f"支部数、党员数是{day(figures.last_day)}的。按单位顺序排列，不作排名。",
+            HOW_COUNTED,
+            *filter(None, notes),
+        ],
         frozen_columns=2,
     )
-    return write_workbook([sheet])
+    return write_workbook([sheet, owed_sheet(figures)])

@@ -1,0 +1,67 @@
+"""Rows of the downloaded list of records (会议记录列表)."""
+
+from collections.abc import Iterator, Sequence
+from itertools import islice
+from typing import Any
+
+from sqlalchemy import case, select
+
+from xiqiao.core.authority import may
+from xiqiao.core.db import db
+from xiqiao.core.text.lists import grouped_rows
+from xiqiao.imports.exports.workbooks import Value
+from xiqiao.meetings.duties.export import MEETING_HEADERS, meeting_cells
+from xiqiao.meetings.models import FOLLOW_UP, MINUTES, AgendaItem, Meeting
+from xiqiao.meetings.queries import load_relations
+from xiqiao.meetings.records.display import chosen_subjects
+from xiqiao.organisation.models import first_level_of
+from xiqiao.organisation.queries import village_names
+
+RECORD_LIST_HEADERS = (*MEETING_HEADERS, "村（社区）", "地点", "主题")
+#: Number of records whose agendas one statement reads.
+_RECORDS_AT_ONCE = 500
+
+
+def record_list_rows(meetings: Sequence[Meeting]) -> list[list[Value]]:
+    """Return a row for each record, with no more than the current person may read on its page."""
+    villages = village_names()
+    items = grouped_rows((item.sitting_id, item) for item in _agenda_rows(meetings))
+    return [
+        [
+            *meeting_cells(meeting, meeting.number or meeting.listed_number),
+            villages.get(first_level_of(meeting.unit.path), ""),
+            meeting.sitting.place or ("线上" if meeting.sitting.online else ""),
+            "\n".join(_subjects(meeting, items[meeting.sitting_id])) or _own_title(meeting),
+        ]
+        for meeting in meetings
+    ]
+
+
+def _agenda_rows(meetings: Sequence[Meeting]) -> Iterator[Any]:
+    """Yield the items of these records. The long text is read only where its headings stand for the 议题."""
+    text = case(((AgendaItem.title == MINUTES) & AgendaItem.subjects.is_(None), AgendaItem.text)).label("text")
+    columns = AgendaItem.title, AgendaItem.subjects, AgendaItem.lecture_title, AgendaItem.is_criticism, text
+    items = select(AgendaItem.sitting_id, *columns).where(AgendaItem.title != FOLLOW_UP).order_by(AgendaItem.position)
+    sitting_ids = iter({meeting.sitting_id for meeting in meetings if meeting.is_kept_here})
+    while some_ids := list(islice(sitting_ids, _RECORDS_AT_ONCE)):
+        yield from db.session.execute(items.where(AgendaItem.sitting_id.in_(some_ids)))
+
+
+def _subjects(meeting: Meeting, items: Sequence[Any]) -> Iterator[str]:
+    """Yield the titles of the items, and the 议题 of pasted minutes unless they are closed to the current person."""
+    for item in items:
+        if item.title != MINUTES:
+            yield item.title
+        elif not item.is_criticism or _may_read_criticism(meeting):
+            yield from chosen_subjects(item._asdict()) or item.lecture_title.splitlines()
+
+
+def _may_read_criticism(meeting: Meeting) -> bool:
+    load_relations(meeting, "attendance", "items")
+    return bool(may("read_criticism", meeting))
+
+
+def _own_title(meeting: Meeting) -> str:
+    """Return the title, which the printed record gives as its 主题, unless it only repeats the kinds."""
+    sitting = meeting.sitting
+    return "" if sitting.title == "、".join(kind.name for kind in sitting.kinds) else sitting.title

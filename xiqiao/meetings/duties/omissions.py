@@ -1,0 +1,37 @@
+"""Sentences that say which meetings a figure of 应开会议 leaves out, so that it claims no more than is known."""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+
+from xiqiao.core.text.lists import grouped_rows
+from xiqiao.meetings.duties.rules import Debtor, Duty, Omission
+from xiqiao.meetings.policy import parent_path
+
+
+def branch_path(debtor: Debtor) -> str:
+    """Return the path of the branch for which this debtor's meetings count."""
+    return parent_path(debtor.path) if debtor.is_group else debtor.path
+
+
+def by_omission(duties: Iterable[Duty]) -> dict[Omission, Sequence[Duty]]:
+    """Group the duties that are left out of the count by the reason. Other duties are dropped."""
+    groups = grouped_rows((duty.omission, duty) for duty in duties)
+    return {omission: groups[omission] for omission in Omission if omission in groups}
+
+
+def omitted_meetings_text(duties: Iterable[Duty], names: Mapping[str, str]) -> str:
+    """Count the meetings that are left out by kind: 党课 3 次、主题党日 9 次."""
+    counts = Counter[str]()
+    for duty in duties:
+        counts[duty.rule.kind_key] += duty.rule.least - len(duty.met_by)
+    return "、".join(f"{name} {counts[key]} 次" for key, name in names.items() if counts[key])
+
+
+def omissions_text(duties: Iterable[Duty], names: Mapping[str, str], *, counts_branches: bool = True) -> str:
+    """Return a sentence for each reason for which some of these duties are left out; "" if none is."""
+    sentences = []
+    for omission, omitted in by_omission(duties).items():
+        branch_count = len({branch_path(duty.debtor) for duty in omitted})
+        branches = f"{branch_count} 个支部的" if counts_branches else ""
+        sentences.append(f"未计入应开（{omission.label}）：{branches}{omitted_meetings_text(omitted, names)}。")
+    return "".join(sentences)

@@ -1,0 +1,86 @@
+"""The table that the district asks for: the meetings that each branch owed and held in a year, and its gaps."""
+
+from collections.abc import Mapping, Sequence
+
+from xiqiao.core.display.formatting import day
+from xiqiao.core.text.lists import grouped_rows
+from xiqiao.imports.exports.workbooks import NO_FIGURE, Sheet, Value
+from xiqiao.meetings.duties.kind_table import Rhythm
+from xiqiao.meetings.duties.omissions import by_omission, omitted_meetings_text
+from xiqiao.meetings.yearbook.figures import (
+    MAIN_KINDS,
+    KindLine,
+    YearFigures,
+    kind_lines_by_unit,
+    omitted_duties_text,
+    too_few_text,
+)
+
+_LEGEND = (
+    f"应开是全年的次数，含还没有到期的。“{NO_FIGURE}”是不用开，例如不设支委会、党小组；空格是这一年都没有计入应开。"
+    "已开只计已定稿的记录，含党小组的、多开的和补录的，多开的不抵别的时间。"
+)
+
+
+def owed_sheet(figures: YearFigures) -> Sheet:
+    """Build a row for each unit in the order of the tree, from the lines that its own page shows."""
+    lines_by_unit = kind_lines_by_unit(figures, figures.today)
+    all_lines = grouped_rows((line.key, line) for lines in lines_by_unit.values() for line in lines)
+    keys = [key for key in figures.kind_names if key in MAIN_KINDS or any(line.is_owed for line in all_lines[key])]
+    rows: list[list[Value]] = []
+    for unit_id, lines in lines_by_unit.items():
+        unit = figures.units[unit_id]
+        lines_by_key = grouped_rows((line.key, line) for line in lines)
+        rows.append(
+            [
+                figures.units.get(unit.parent_id or 0, unit).short_name,
+                unit.short_name,
+                *(cell for key in keys for cell in _owed_and_held(lines_by_key[key])),
+                _gaps_text(lines),
+                _omitted_text(lines, figures.kind_names),
+            ]
+        )
+    heads = [f"{figures.kind_names[key]}\n{word}" for key in keys for word in ("应开", "已开")]
+    waiting = figures.total.counts["waiting"]
+    notes = (
+        f"截至{day(figures.today)}。按单位顺序排列，不作排名。{_LEGEND}",
+        omitted_duties_text(figures),
+        too_few_text(figures),
+        f"还有 {waiting} 份记录没有定稿，未计入。" if waiting else "",
+    )
+    return Sheet(
+        "应开和已开",
+        ["所属", "单位", *heads, "还没有记录的", "未计入应开的"],
+        [*rows, ["合计", "", *(cell for key in keys for cell in _owed_and_held(all_lines[key])), "", ""]],
+        title=f"{figures.unit.short_name}{figures.year}年组织生活应开、已开情况",
+        footer=[*filter(None, notes)],
+        frozen_columns=2,
+    )
+
+
+def _owed_and_held(lines: Sequence[KindLine]) -> tuple[Value, Value]:
+    """Return the sums of 应开 and 已开. Without a counted duty, neither is written as 0, which reads as neglect."""
+    held = sum(line.held for line in lines)
+    if owed := sum(line.owed for line in lines):
+        return owed, held
+    blank = None if any(line.omitted for line in lines) else NO_FIGURE
+    return blank, held or blank
+
+
+def _gaps_text(lines: Sequence[KindLine]) -> str:
+    """Name the periods that are late, and count the meetings whose time is not over."""
+    late = "、".join(_late_text(line) for line in lines if line.late)
+    pending = "、".join(f"{line.name} {line.pending} 次" for line in lines if line.pending)
+    return "\n".join(f"{label}：{text}" for label, text in (("逾期", late), ("未到期", pending)) if text)
+
+
+def _late_text(line: KindLine) -> str:
+    """Count the late meetings and name their months or quarters: 主题党日 2 次（10月、11月）."""
+    periods = dict.fromkeys(duty.period.label_in_year for duty in line.late if duty.period.months < Rhythm.YEAR.months)
+    text = f"{line.name} {sum(duty.lacking for duty in line.late)} 次"
+    return f"{text}（{'、'.join(periods)}）" if periods else text
+
+
+def _omitted_text(lines: Sequence[KindLine], names: Mapping[str, str]) -> str:
+    groups = by_omission(duty for line in lines for duty in line.omitted)
+    return "\n".join(f"{omission.label}：{omitted_meetings_text(duties, names)}" for omission, duties in groups.items())
