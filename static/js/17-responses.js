@@ -19,7 +19,10 @@
   xiqiao.endsInSilence = function (xhr) {
     var begun = Date.now();
     xhr.timeout = SILENCE;
-    xhr.upload.addEventListener('progress', function () { xhr.timeout = Date.now() - begun + SILENCE; });
+    xhr.upload.addEventListener('progress', function (event) {
+      xhr.timeout = Date.now() - begun + SILENCE;
+      xiqiao.progressed(event.loaded < event.total ? Math.floor(100 * event.loaded / event.total) + '%' : '');
+    });
   };
 
   /* Upload one file. `told` is called with the progress in percent. */

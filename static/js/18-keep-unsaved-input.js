@@ -1,7 +1,6 @@
 /* Protects unsaved input from htmx swaps. When a response replaces other parts of the page (hx-swap-oob), a form with a
-   submit button is preserved as it is, and an autosaving form has its values copied into the new markup. A part whose
-   own submission is still pending is not replaced. The response to a GET is dropped if the user has changed its fields
-   meanwhile, since that change triggers another request. */
+   submit button is preserved as it is; 39-keep-typing.js copies the values of all other forms. The response to a GET is
+   dropped if the user has changed its fields meanwhile, since that change triggers another request. */
 (function () {
   'use strict';
 
@@ -12,27 +11,12 @@
 
   function twinOf(element, fresh) { return element && element.id ? fresh.querySelector('[id="' + element.id + '"]') : null; }
 
-  function take(form, fresh) {
-    each(form.elements, function (field) {
-      var twin = xiqiao.isTyped(field) && twinOf(field, fresh);
-      if (!twin) return;
-      if (/^(checkbox|radio)$/.test(field.type)) twin.checked = field.checked;
-      else twin.value = field.value;
-    });
-  }
-
   document.addEventListener('htmx:oobBeforeSwap', function (event) {
     var old = event.detail.target;
     var fresh = event.detail.fragment;
     active = document.activeElement;
-    if (old.querySelector('form.htmx-request:not([data-behaviour~="saves-itself"])')) {
-      event.detail.shouldSwap = false;
-      return;
-    }
-    each(old.querySelectorAll('form[method=post]'), function (form) {
-      if (form.matches('[data-behaviour~="saves-itself"]')) {
-        if (!xiqiao.isStored(form)) take(form, fresh);
-      } else if (form.contains(active) || Array.prototype.some.call(form.elements, xiqiao.isTyped)) {
+    each(old.querySelectorAll('form[method=post]:not([data-behaviour~="saves-itself"]):not([data-pending])'), function (form) {
+      if (form.contains(active) || Array.prototype.some.call(form.elements, xiqiao.isTyped)) {
         var part = form.closest('[id]');
         var twin = twinOf(part, fresh);
         if (twin && part !== old) twin.setAttribute('hx-preserve', 'true');

@@ -35,7 +35,7 @@
 
   document.addEventListener('htmx:afterSettle', function (event) {
     var main = event.target;
-    if (!isPage(main)) return;
+    if (!isPage(main) || window.xiqiao.typing.goesOn()) return;
     var heading = main.querySelector('h1');
     var pressed = event.detail.requestConfig.elt;
     if (!pressed.closest('[hx-swap~="show:none"]')) window.scrollTo(0, 0);

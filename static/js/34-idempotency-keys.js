@@ -4,12 +4,17 @@
 (function () {
   'use strict';
 
-  var attempt = 0;
+  var xiqiao = window.xiqiao;
+  var tab = xiqiao.tabStore.read('tab') || { id: window.crypto.getRandomValues(new Uint32Array(4)).join('-'), attempt: 0 };
 
-  /* Number the attempts, so that the later one wins if two arrive out of order. */
+  /* Number the attempts, so that the later one wins if two arrive out of order. A request that the page has given up
+     may still arrive, even after a reload, so the numbers of forms go on through all pages of the browser tab. */
   document.addEventListener('htmx:configRequest', function (event) {
-    attempt = Math.max(attempt + 1, Date.now());
-    event.detail.headers['X-Attempt'] = String(attempt);
+    tab.attempt = Math.max(tab.attempt + 1, Date.now());
+    event.detail.headers['X-Attempt'] = String(tab.attempt);
+    if (event.detail.verb !== 'post' || !event.target.matches('form')) return;
+    event.detail.headers['X-Tab'] = tab.id;
+    xiqiao.tabStore.write('tab', tab);
   });
 
   function renew(form) {
@@ -17,10 +22,12 @@
     if (field) field.value = field.value.split('-')[0] + '-' + Date.now();
   }
 
-  /* htmx does not count a redirect as `successful`, so a user who comes back to this page still has the same key. */
+  /* A redirect does not count as `successful`, so a user who comes back to this page still has the same key. */
   document.addEventListener('htmx:afterRequest', function (event) {
     var form = event.detail.requestConfig.elt;
     if (event.detail.successful && !form.matches('[data-behaviour~="saves-itself"]')) renew(form);
   });
   document.addEventListener('form-saved-before', function (event) { renew(event.target); });
+
+  xiqiao.renewKey = renew;
 })();

@@ -1,5 +1,5 @@
-/* Autosave. A form is sent two seconds after the last keystroke, one request at a time, and retried until it is saved.
-   Its status line shows one of three states: saved, saving, or not saved and kept on the page. */
+/* Autosave. A form is sent two seconds after the last keystroke, in its turn (36-turns.js), and retried until it is
+   saved. Its status line says that it is saved, saving, not saved, or that the page does not know. */
 (function () {
   'use strict';
 
@@ -10,6 +10,7 @@
   var PATIENCE = 20000;
   var SAVING = '正在保存';
   var UNSENT = '没有保存（内容留在这里，会再试）';
+  var UNKNOWN = '不知道存上了没有（内容留在这里，会再试）';
 
   function lengthOf(form) {
     return Array.prototype.reduce.call(form.querySelectorAll('textarea'), function (sum, field) { return sum + field.value.length; }, 0);
@@ -22,6 +23,7 @@
   xiqiao.behaviour('saves-itself', function (form) {
     var answer = 'saved'; /* Result of the last request: saved, unsent (will be retried) or refused (the user decides). */
     var isChanged = false; /* True if the form has changed since that request. */
+    var isUnknown = false; /* True if that request got no response. */
     var running = null;
     var end = null;
     var timer = null;
@@ -36,14 +38,21 @@
       var isDone = !isChanged && !running;
       if (!place() || (isDone && (answer === 'saved' || place().querySelector('.summary, [data-waits]')))) return;
       var line = place().querySelector('[data-state]') || place().appendChild(xiqiao.make('p', { 'data-state': '' }));
-      var words = answer === 'unsent' ? UNSENT : isDone ? '没有保存' : SAVING;
+      var words = answer === 'unsent' ? (isUnknown ? UNKNOWN : UNSENT) : isDone ? '没有保存' : SAVING;
       line.className = words === SAVING ? 'saving' : 'unsaved';
       if (line.textContent !== words) line.textContent = words;
     }
 
     function after(milliseconds) {
       window.clearTimeout(timer);
-      timer = window.setTimeout(send, milliseconds);
+      timer = window.setTimeout(function () { xiqiao.inTurn(sendDue); }, milliseconds);
+    }
+
+    /* While the next page loads, a save might come too late to be drawn on it. */
+    function sendDue() {
+      if (xiqiao.isLeaving()) after(PAUSE);
+      else if (isChanged || answer === 'unsent') send();
+      return running;
     }
 
     /* Do not send during an IME composition. Its final `input` event schedules the save again. */
@@ -108,6 +117,7 @@
     function heard(xhr) {
       var status = xiqiao.isOurs(xhr) ? xhr.status : 0;
       running = null;
+      isUnknown = !status;
       if (status >= 200 && status < 400) {
         answer = place() && place().querySelector('[data-waits]') ? 'refused' : 'saved';
         wait = 0;
@@ -154,14 +164,17 @@
   /* Register a custom autosaver. `store` resolves with a form that is not saved, or with null. */
   xiqiao.storesToo = function (store) { others.push(store); };
 
-  /* Flush every autosaver on the page. Resolve with the forms that are not saved because of a network failure, a
-     validation error or an edit conflict. */
+  /* Flush every autosaver on the page, one after the other; the caller must have the turn. Resolve with the forms that
+     are not saved because of a network failure, a validation error or an edit conflict. */
   xiqiao.storeAll = function () {
-    return new Promise(xiqiao.whenWordStands).then(function () {
-      savers = savers.filter(isThere);
-      return Promise.all(savers.map(function (saver) {
-        return saver.store().then(function (isStored) { return isStored ? null : saver.form; });
-      }).concat(others.map(function (store) { return store(); })));
-    }).then(function (forms) { return forms.filter(Boolean); });
+    var unsaved = [];
+    savers = savers.filter(isThere);
+    return savers.reduce(function (before, saver) {
+      return before.then(function () { return !isThere(saver) || saver.store(); }).then(function (isStored) {
+        if (!isStored) unsaved.push(saver.form);
+      });
+    }, new Promise(xiqiao.whenWordStands)).then(function () {
+      return Promise.all(others.map(function (store) { return store(); }));
+    }).then(function (forms) { return unsaved.concat(forms.filter(Boolean)); });
   };
 })();

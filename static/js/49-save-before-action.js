@@ -1,14 +1,13 @@
 /* Saves pending input before an action on the whole page. A button or link inside `data-whole-page` (提交, 打印送签,
    定稿) first flushes all autosavers. If any part is still unsaved, such as a vote without 保存, an unassigned task or
-   an unresolved conflict, the action stops and those parts are listed. Leaving a page during an autosave only waits for
-   that save. */
+   an unresolved conflict, the action stops and those parts are listed. Leaving a page during an autosave or a press only
+   waits for its response. */
 (function () {
   'use strict';
 
   var xiqiao = window.xiqiao;
   var PRESSED = 'a[href], button[type=submit]';
   var SAVER = '[data-behaviour~="saves-itself"]';
-  var MOMENT = 150;
   var passing = null;
   var isBusy = false;
   var stopped = null; /* The blocked button and the forms that were listed as unsaved. */
@@ -29,7 +28,7 @@
   function partOf(form) { return form.closest('[data-part]') || form; }
 
   function isOpen(form) {
-    if (form.closest('[data-whole-page]')) return false;
+    if (form.closest('[data-whole-page], [data-pending]')) return false;
     return Boolean(partOf(form).querySelector('.summary')) || (!form.matches(SAVER) && Array.prototype.some.call(form.elements, isTyped));
   }
 
@@ -87,13 +86,11 @@
 
   /* Focus the list of missing items. The save may have produced that list and removed the button. */
   function lacks() {
-    var link = document.querySelector('#missing a');
-    if (!link) return;
-    link.focus({ preventScroll: true });
+    document.querySelector('#missing a').focus({ preventScroll: true });
     document.getElementById('missing').scrollIntoView({ block: 'nearest' });
   }
 
-  function aim(pressed) { return pressed.href || pressed.form.action; }
+  function aim(pressed) { return pressed.href || (pressed.form && pressed.form.action); }
 
   /* Find the pressed button again, since a save may have replaced or removed it. */
   function present(pressed) {
@@ -119,28 +116,55 @@
     return pressed.form && !xiqiao.staysHere(pressed.form);
   }
 
+  /* Flush the autosavers, and resolve with whether the action may go on. */
+  function prepare(pressed, isWhole) {
+    isBusy = true;
+    stopped = null;
+    list('[data-unsaved]').forEach(xiqiao.remove);
+    return storeAll().then(function (unsaved) {
+      isBusy = false;
+      var open = isWhole ? list('#main form[method=post]').filter(function (form) { return unsaved.indexOf(form) >= 0 || isOpen(form); }) : [];
+      if (open.length && present(pressed)) tell(present(pressed), open).scrollIntoView({ block: 'nearest' });
+      return !open.length;
+    });
+  }
+
+  /* An answer keeps its place among the taps and the values of its tap (37-presses.js). The flush goes before it. */
+  function flushBefore(pressed, isWhole) {
+    xiqiao.inTurn(function () {
+      return prepare(pressed, isWhole).then(function (mayGoOn) { if (!mayGoOn) xiqiao.presses.cancelWaiting(); });
+    });
+  }
+
+  /* Any other action is about the page as it is after the flush, so its click is repeated then. */
+  function hold(pressed, isWhole, event) {
+    var press = xiqiao.presses.of(pressed.form || pressed, pressed, Boolean(pressed.form));
+    press.needsAllSaved = true;
+    event.preventDefault();
+    event.stopPropagation();
+    xiqiao.inTurn(function () {
+      return prepare(pressed, isWhole).then(function (mayGoOn) {
+        var button = present(pressed);
+        if (!button && document.querySelector('#missing a')) lacks();
+        else if (!button) xiqiao.notes.add(press, 'unsent');
+        else if (mayGoOn) {
+          (button.form || button).removeAttribute('data-pending');
+          goOn(button, event);
+        }
+      });
+    }, press);
+  }
+
   document.addEventListener('click', function (event) {
     var pressed = event.target.closest ? event.target.closest(PRESSED) : null;
     if (!pressed || pressed === passing) return;
     var isWhole = Boolean(pressed.closest('[data-whole-page]'));
-    if (!isWhole && !(leaves(pressed) && document.querySelector(SAVER + ' [data-state].saving'))) return;
-    event.preventDefault();
-    event.stopPropagation();
-    if (isBusy) return;
-    isBusy = true;
-    stopped = null;
-    list('[data-unsaved]').forEach(xiqiao.remove);
-    var said = xiqiao.make('span', { 'class': 'soft', role: 'status' }, ['正在保存…']);
-    var timer = window.setTimeout(function () { pressed.parentNode.insertBefore(said, pressed.nextSibling); }, MOMENT);
-    storeAll().then(function (unsaved) {
-      isBusy = false;
-      window.clearTimeout(timer);
-      xiqiao.remove(said);
-      var button = present(pressed);
-      if (!button) return lacks();
-      var open = isWhole ? list('#main form[method=post]').filter(function (form) { return unsaved.indexOf(form) >= 0 || isOpen(form); }) : [];
-      if (open.length) tell(button, open).scrollIntoView({ block: 'nearest' });
-      else goOn(button, event);
-    });
+    if (!isWhole && !leaves(pressed)) return;
+    var isSaving = Boolean(document.querySelector(SAVER + ' [data-state].saving'));
+    if (pressed.form && pressed.form.matches(isWhole ? '[hx-swap~="show:none"]' : '[hx-post]')) {
+      if (isSaving || (isWhole && list('#main form[method=post]').some(function (form) { return isOpen(form) || !xiqiao.isStored(form); }))) flushBefore(pressed, isWhole);
+    } else if (isWhole || isSaving || xiqiao.turns.presses().some(function (press) { return press.isWrite; })) {
+      hold(pressed, isWhole, event);
+    }
   }, true);
 })();

@@ -7,7 +7,7 @@ from tests.journeys.browser_user import sign_in_again
 from tests.journeys.hands import type_chinese, type_over
 from tests.meetings.helpers import loaded, started
 
-UNSAVED = "没有保存（内容留在这里，会再试）"
+UNSAVED = "不知道存上了没有（内容留在这里，会再试）"
 ALL = "xiqiao.storeAll().then(forms => forms.map(form => form.getAttribute('action')))"
 
 

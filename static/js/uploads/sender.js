@@ -3,7 +3,8 @@
    upload field, and if it accepts only pictures, they are scaled down. `tell` holds the callbacks:
    going(file, progress) and broken(file, number_left) report on the upload;
    answered(file, xhr) is called before the next upload starts;
-   refused(file, message) is called before any upload for a file that is not a picture. */
+   refused(file, message) is called before any upload for a file that is not a picture;
+   isDrawn is true if the responses replace a part of the page, so that each upload must take its turn (36-turns.js). */
 (function () {
   'use strict';
 
@@ -19,7 +20,8 @@
       return (input.accept ? xiqiao.pictures.lighter(file) : Promise.resolve(file)).then(function (made) {
         var body = new FormData();
         body.append(input.name, made, file.name);
-        return xiqiao.upload(url, body, function (how_far) { tell.going(file, how_far); });
+        function upload() { return xiqiao.upload(url, body, function (how_far) { tell.going(file, how_far); }); }
+        return tell.isDrawn ? xiqiao.inTurn(upload) : upload();
       });
     }
 

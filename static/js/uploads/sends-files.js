@@ -19,6 +19,7 @@
     var refusals = {}; /* Files with the same error share one notice. */
     var notices = [];
     var sender = xiqiao.sender(form.action, input, {
+      isDrawn: true,
       going: function (file, how_far) {
         progress.textContent = '正在上传第 ' + (total - sender.left() + 1) + ' ' + word + '，共 ' + total + ' ' + word + '… ' + how_far;
       },

@@ -143,3 +143,14 @@ def test_expired_form_keys_are_deleted(context):
     db.session.flush()
     sweep_answered(now())
     assert db.session.scalars(select(AnsweredForm.key)).all() == ["1"]
+
+
+def test_request_that_arrives_after_a_later_one_of_its_tab_is_refused(visitor, count_stored):
+    person = visitor("hebo")
+    fields = person.open(NEW).form(NEW)["fields"]
+    cases = [("a", 20, 204), ("a", 10, 409), ("b", 10, 204), ("a", 30, 204), ("a", 25, 409)]
+    for number, (tab, attempt, status) in enumerate(cases):
+        headers = person.headers(True) | {"X-Tab": tab, "X-Attempt": str(attempt)}
+        data = fields | {"text": "字号请加大。", "form_key": str(number)}
+        assert person.client.post(NEW, data=data, headers=headers).status_code == status, (tab, attempt)
+    assert count_stored() == 3

@@ -5,7 +5,8 @@ again that got no answer. A refused form leaves no row, nor does an answer that 
 
 A page that edits a record may miss the answer to a save, and send its text again with the old version. The row keeps
 the new version (`set_hidden_value`), so that the person's own save is not taken for a change by somebody else. The page
-numbers its attempts, and one that arrives after a later one is refused.
+numbers its attempts, and one that arrives after a later one is refused. The same holds for all forms of one browser
+tab: a request that its page has given up may still arrive, and must not overwrite a later press.
 """
 
 import hashlib
@@ -23,6 +24,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from xiqiao.core.clock import now
 from xiqiao.core.db import Base, db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.locking.transactions import is_reading
 from xiqiao.core.pages import destination_of, flash_message, redirect_to_path
 
 FIELD = "form_key"
@@ -35,7 +37,7 @@ RETENTION = timedelta(days=30)
 
 
 class AnsweredForm(Base):
-    """Response to a submitted form, keyed by a digest of form key, URL and sender."""
+    """Response to a submitted form, keyed by a digest of form key, URL and sender; or the last attempt of a tab."""
 
     key: Mapped[str] = mapped_column(String(32), primary_key=True)
     content_digest: Mapped[str] = mapped_column("content", String(32))
@@ -145,6 +147,28 @@ def missed_hidden_value(name: str) -> Any:
 def _attempt() -> int:
     """Return the number of the page's attempt; 0 without scripts (34-idempotency-keys.js)."""
     return request.headers.get("X-Attempt", 0, type=int)
+
+
+def refuse_overtaken() -> None:
+    """Raise RuleBroken if a later request from the same browser tab was stored before this one arrived."""
+    key = _tab_key()
+    row = db.session.get(AnsweredForm, key) if key else None
+    if row and _attempt() < row.hidden_values["attempt"]:
+        raise RuleBroken("后来的操作已经保存，这次较早的提交没有再用。")
+
+
+def store_attempt() -> None:
+    """Store the number of this request for `refuse_overtaken`, in the transaction of the action."""
+    key = _tab_key()
+    if key and not is_reading():  # a stranger on the public server cannot write
+        entries = [[HIDDEN_VALUES, {"attempt": _attempt()}]]
+        db.session.merge(AnsweredForm(key=key, content_digest="", redirect_url="", entries=entries, answered_at=now()))
+
+
+def _tab_key() -> str:
+    """Return the key of the row for the browser tab, which names itself by a random id; "" without scripts."""
+    tab = request.headers.get("X-Tab")
+    return _digest(["tab", tab]) if tab else ""
 
 
 def store_response(response: Response) -> None:

@@ -1,0 +1,218 @@
+"""Presses before the first response, and responses that get lost: the page must say what its reload says."""
+
+import pytest
+from playwright.sync_api import expect
+from sqlalchemy import select
+
+from tests.journeys import quick_taps as places
+from tests.journeys.quick_taps import assert_same_as_reload, comes_to_rest, lose_response, opened, tap
+from xiqiao.meetings.models import Meeting
+
+PLACE, CHAIR, RECORDER = (f"#ask-{question} .offer" for question in ("place", "chair", "recorder"))
+OTHER_CHAIR = "#ask-chair .other [value=何炳坤]"
+ABSENTEE = "#attendance .names > label:has-text('潘秀珍')"
+VOTE, TASK = "button:has-text('记为党员大会决议')", "button:has-text('记入任务')"
+ATTEND, EXCUSE = (f".answer button:has-text('{label}')" for label in ("参加", "请假"))
+#: The page, the controls that are pressed while the server is silent, and what the page then has how often.
+ROWS = {
+    "three questions": (places.questions, [PLACE, CHAIR, RECORDER], ".done b:text-matches('^(祠堂|温家兴|冯月好)$')", 3),
+    "corrected answer": (places.questions, [CHAIR, OTHER_CHAIR], "#ask-chair summary b:text('何炳坤')", 1),
+    "answer and roll": (places.questions, [RECORDER, "[data-count='0']"], "#attendance.done:has-text('实到 10 人')", 1),
+    "roll and answer": (places.questions, ["[data-count='0']", RECORDER], "#attendance.done, #ask-recorder.done", 2),
+    "answer and tick": (places.questions, [RECORDER, ABSENTEE], "[name=ticked]:checked", 1),
+    "tick and answers": (places.questions, [ABSENTEE, PLACE, CHAIR], "[name=ticked]:checked, #ask-chair.done", 2),
+    "two votes": (places.proposals, [VOTE, f"{VOTE} >> nth=1"], ".vote.entered", 2),
+    "corrected vote": (places.proposals, [".vote .quiet", VOTE], ".vote.entered", 1),
+    "two tasks": (places.proposals, [TASK, f"{TASK} >> nth=1"], "#proposals .done:has-text('已记入')", 2),
+    "criticism": (places.proposals, ["#ask-votes [value=y]", "#ask-votes [value=yes]"], "#criticism b:text-is('有')", 1),
+    "check": (places.differences, [VOTE, f"{VOTE} >> nth=1"], VOTE, 0),
+    "attachments": (places.attachments, ["#down-1", "button:has-text('删除：丙')"], "#papers li:last-child #up-1", 1),
+    "dashboard": (places.dashboard, [ATTEND, EXCUSE], ".replied:text('已回复请假')", 1),
+    "card": (places.card, [EXCUSE, ATTEND], ".replied:text('已回复参加')", 1),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize(("place", "controls", "result", "count"), ROWS.values(), ids=ROWS)
+def test_page_shows_what_is_stored_after_quick_presses(walker, house, place, controls, result, count):
+    person = opened(walker, house, place)
+    with house.silent():
+        for control in controls:
+            tap(person, control)
+    expect(person.page.locator(result)).to_have_count(count)
+    expect(person.page.locator(".press-note, #notices .bad")).to_have_count(0)
+    assert_same_as_reload(person)
+
+
+def test_forms_wait_while_a_redirect_loads_and_keep_what_is_typed(walker, house):
+    gu = opened(walker, house, places.shared_marks)
+    first, second = (gu.page.locator("section.item form").nth(number) for number in (0, 1))
+    first.locator("[data-entry]").fill("20")
+    first.get_by_label("另一位采集人").fill("麦小苗")
+    loading = gu.page.evaluate_handle("() => document.querySelectorAll('section.item form')[1]")
+    with house.silent():
+        first.get_by_role("button", name="保存").click()
+        loading.evaluate("""form => document.addEventListener('xiqiao:leaving', () => Promise.resolve().then(() => {
+          form.querySelector('[data-entry]').value = '15';
+          form.querySelector('[type=submit]').click();
+          sessionStorage.waited = form.querySelector('[type=submit]').getAttribute('aria-disabled');
+        }))""")
+        second.locator("[data-entry]").fill("1")
+    expect(gu.page.locator("section.item form")).to_have_count(1)
+    expect(first.locator("[data-entry]")).to_have_value("15")
+    assert gu.page.evaluate("sessionStorage.waited") == "true"
+    assert_same_as_reload(gu)
+
+
+def test_ticks_after_a_press_outlast_its_redirect(walker, house):
+    feng = opened(walker, house, places.clerks_list)
+    for name in ("李丽华", "潘秀珍"):
+        tap(feng, f".names label:has-text('{name}')")
+        with house.silent():
+            tap(feng, "[value=attend]")
+            expect(feng.page.locator("[value=excused]")).to_have_attribute("aria-disabled", "true")
+            if name == "潘秀珍":
+                tap(feng, ".names label:has-text('何炳坤')")
+        feng.waits_for(feng.page.locator(f".names label:has-text('{name}'):has-text('参加')"))
+    expect(feng.page.locator(".names :checked + label")).to_contain_text(["何炳坤"])
+    feng.sees("已选 1 项")
+    tap(feng, "[value=excused]")
+    feng.waits_for(feng.page.locator(".names label:has-text('何炳坤'):has-text('请假')"))
+
+
+def test_typing_during_a_response_stays_with_its_focus(walker, house):
+    feng = opened(walker, house, places.questions)
+    field = feng.page.get_by_label("其他地点")
+    with house.silent():
+        tap(feng, CHAIR)
+        tap(feng, "#ask-place .other input.control")
+        field.fill("村部")
+    feng.waits_for(feng.page.locator("#ask-chair.done"))
+    comes_to_rest(feng)
+    feng.page.keyboard.insert_text("二楼")
+    feng.page.keyboard.press("Enter")
+    expect(feng.page.locator("#ask-place summary b")).to_have_text("村部二楼")
+
+
+def test_fold_that_is_opened_during_a_response_stays_open(walker, house):
+    feng = opened(walker, house, places.questions)
+    with house.silent():
+        tap(feng, CHAIR)
+        feng.page.get_by_text("勾选缺席人员").click()
+    feng.waits_for(feng.page.locator("#ask-chair.done"))
+    expect(feng.page.locator(ABSENTEE)).to_be_visible()
+
+
+def test_typing_in_the_grid_outlasts_its_check(walker, house):
+    lin = opened(walker, house, places.office_grid)
+    cells = lin.page.locator(".figure-grid input.control")
+    cells.nth(0).fill("1")
+    with house.silent():
+        lin.press("核对")
+        cells.nth(1).fill("2")
+    lin.sees("重新核对")
+    assert [cells.nth(number).input_value() for number in (0, 1)] == ["1", "2"]
+
+
+def test_thirty_quick_ticks_are_all_stored(walker, house):
+    feng = opened(walker, house, places.long_roll)
+    names = feng.page.locator("#attendance [data-counted] > label")
+    with house.silent():
+        tap(feng, CHAIR)
+        tap(feng, "#attendance [data-counted] > label")
+    for number in range(1, 30):
+        names.nth(number).dispatch_event("click")
+    comes_to_rest(feng)
+    feng.page.reload()
+    expect(feng.page.locator("[name=ticked]:checked")).to_have_count(30)
+
+
+def test_untick_during_a_response_is_saved(walker, house):
+    feng = opened(walker, house, places.questions)
+    tap(feng, ABSENTEE)
+    feng.waits_for(feng.page.locator("#attendance .saved"))
+    with house.silent():
+        tap(feng, CHAIR)
+        tap(feng, ABSENTEE)
+    feng.waits_for(feng.page.locator("#ask-chair.done"))
+    feng.waits_for(feng.page.locator("#attendance .saved"))
+    expect(feng.page.locator("[name=ticked]:checked")).to_have_count(0)
+    assert_same_as_reload(feng)
+
+
+def test_kept_typing_does_not_overwrite_a_value_that_was_stored_meanwhile(walker, house):
+    feng = opened(walker, house, places.questions)
+    with house.silent():
+        tap(feng, CHAIR)
+        tap(feng, "#facts [name$=chair_name]")
+        feng.page.keyboard.insert_text("何炳坤")
+    feng.sees("有人刚刚改过")
+    assert house.ask(select(Meeting.chair_name)) == ["温家兴"]
+
+
+def test_note_about_a_lost_response_stays_until_the_question_is_answered_again(walker, house):
+    feng = opened(walker, house, places.questions)
+    feng.forgiven, late = ("ERR_FAILED", "htmx:"), []
+    feng.page.route("**/answers", lambda route: (late.append(route.request), route.abort()), times=1)
+    tap(feng, CHAIR)
+    note = feng.page.locator("#ask-chair .press-note")
+    expect(note).to_contain_text("“温家兴”没有收到回音")
+    tap(feng, PLACE)
+    feng.waits_for(feng.page.locator("#ask-place.done"))
+    expect(note).to_be_visible()
+    feng.step("unknown")
+    tap(feng, OTHER_CHAIR)
+    feng.waits_for(feng.page.locator("#ask-chair.done"))
+    expect(note).to_have_count(0)
+
+    sent = late[0]  # it arrives after all
+    answer = feng.page.request.fetch(sent.url, method="POST", headers=sent.headers, data=sent.post_data_buffer)
+    assert (answer.status, house.ask(select(Meeting.chair_name))) == (409, ["何炳坤"])
+
+
+def test_last_reply_is_stored_after_two_lost_responses(walker, house):
+    hebo = opened(walker, house, places.dashboard)
+    hebo.forgiven = ("ERR_FAILED", "htmx:")
+    hebo.page.route("**/reply", lose_response, times=2)
+    for button, name in ((EXCUSE, "请假"), (ATTEND, "参加")):
+        tap(hebo, button)
+        expect(hebo.page.locator(".answer .press-note")).to_contain_text(f"“{name}”没有收到回音")
+    hebo.step("unknown")
+    tap(hebo, EXCUSE)
+    hebo.sees("已回复请假")
+    assert_same_as_reload(hebo)
+
+
+def test_message_about_an_earlier_reply_goes_when_the_reply_changes(walker, house):
+    hebo = opened(walker, house, places.event)
+    tap(hebo, EXCUSE)
+    hebo.sees("已回复请假")
+    hebo.page.reload()
+    hebo.fill("请假原因", "住院")
+    with hebo.page.expect_navigation(), house.silent():
+        hebo.press("保存原因")
+        tap(hebo, ATTEND)
+    hebo.sees("已回复参加")
+    hebo.sees_not("已回复：请假")
+
+
+def test_refusal_stays_in_sight_and_the_next_press_says_that_it_was_not_sent(walker, house):
+    feng = opened(walker, house, places.questions)
+    with house.silent():
+        tap(feng, "#ask-place .other button")
+        tap(feng, CHAIR)
+    expect(feng.page.locator("#ask-chair .press-note")).to_contain_text("没有发出去")
+    feng.sees("请先填写")
+    assert house.ask(select(Meeting.chair_name)) == [""]
+
+
+def test_link_waits_for_the_presses_and_a_silent_server_gets_a_sentence(walker, house):
+    feng = opened(walker, house, places.questions)
+    with house.silent():
+        tap(feng, CHAIR)
+        tap(feng, OTHER_CHAIR)
+        tap(feng, "a:has-text('查看记录')")
+        feng.page.evaluate("() => { const now = Date.now; Date.now = () => now() + 11000; }")
+        feng.sees("请刷新页面，看看办成了没有")
+        feng.look("silent")
+    feng.page.wait_for_url("**/meetings/1")
+    assert house.ask(select(Meeting.chair_name)) == ["何炳坤"]
