@@ -1,7 +1,7 @@
 """Data of years of use, in a town that keeps its size.
 
 Each branch holds a party day and a 支委会 a month, and each 党小组 its meeting: 12,000 records a year, of which one in
-200 is missing. Events, attendance and entries of the audit log come with them. Texts, rounds and matters do not.
+200 is missing. Events, attendance and entries of the audit log come with them. `bench.aged_contents` adds the rest.
 """
 
 from __future__ import annotations
@@ -58,8 +58,8 @@ class Held(NamedTuple):
         return {"day": self.day, "starts_at": starts_at, "ends_at": starts_at + timedelta(hours=2)}
 
 
-def age(years: int) -> None:
-    """Make the installation look as if it had been in use for these years. Commits."""
+def age(years: int) -> list[int]:
+    """Make the installation look as if it had been in use for these years, and commit. Return the new records' ids."""
     first_month = later(today().replace(day=1), months=1 - 12 * years)
     # A demo counts as in use from the month before it was made.
     db.session.execute(update(Installation).values(created_at=start_of_day(later(first_month, months=1))))
@@ -74,6 +74,7 @@ def age(years: int) -> None:
     add(Entry, entries(newest.seq, newest.hash, ENTRIES * years))
     db.session.execute(text("ANALYZE"))
     db.session.commit()
+    return [held.key for held in meetings]
 
 
 def _meetings(days: Sequence[date]) -> Iterator[Held]:

@@ -71,6 +71,10 @@ def measure(settings: Settings, large_roster: int) -> None:
         with _step(server, "the nightly job"):
             _run_nightly_job(app)
             until_at_rest(server.process.pid)
+        with _step(server, "a visit of the administrator"):
+            administrator = Browser(server.port, "axi", timeout=600)
+            for path in ("/", "/system"):
+                _checked(administrator.get(path))
         if large_roster:
             with _step(server, f"an import of {large_roster:,} rows"):
                 import_roster(office, workbook(people[SMALL_ROSTER:]))

@@ -1,0 +1,128 @@
+"""The bulk of an aged town (`bench.ageing`): texts, photographs, rounds and backups.
+
+Photographs are stand-ins of 1 KB, and an earlier backup is only its manifest. Memory depends on their number alone.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Sequence
+from datetime import timedelta
+from io import BytesIO
+from random import Random
+from typing import Any
+
+from PIL import Image
+from sqlalchemy import func, select, text, update
+
+from bench import records, rounds
+from bench.bulk import add
+from bench.data import name_of
+from tests.cast import account
+from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.core.clock import local, now, today
+from xiqiao.core.db import db
+from xiqiao.files.disk import path_of
+from xiqiao.files.models import MADE_BY_PROGRAM, File
+from xiqiao.imports.importers import split_keys
+from xiqiao.meetings.models import AgendaItem, MeetingVersion, RecordFile, Sitting
+from xiqiao.meetings.records.snapshot import digest_of
+from xiqiao.operations.backups.databases import database_facts
+from xiqiao.operations.settings import BACKUPS_KEPT, settings
+
+CHARACTERS, DIFFERENT_TEXTS = 1500, 307
+#: One record in this many has two photographs, each with a thumbnail.
+ILLUSTRATED = 3
+PHOTOGRAPH_OCTETS = 700_000
+STATIONS, INDICATORS = 120, 22
+
+
+def add_contents(meeting_ids: Sequence[int], years: int) -> None:
+    """Fill the records that `age` has made, and add a round for each year. Commits."""
+    _add_texts(meeting_ids)
+    _add_photographs(meeting_ids[::ILLUSTRATED])
+    _add_rounds(years)
+    db.session.execute(text("ANALYZE"))
+    db.session.commit()
+
+
+def _add_texts(meeting_ids: Sequence[int]) -> None:
+    """Give each record an agenda item, its entries in the search index, and a final version."""
+    model = db.session.execute(select(MeetingVersion.__table__).order_by(MeetingVersion.id)).mappings().first()
+    texts = [_minutes(seed) for seed in range(DIFFERENT_TEXTS)]
+    versions = [_version(model, minutes) for minutes in texts]
+    offset = db.session.scalar(select(func.max(AgendaItem.id)))
+    for keys in split_keys(meeting_ids, records.AT_ONCE):
+        items = [{**records.item(key), "id": offset + key, "text": texts[key % DIFFERENT_TEXTS]} for key in keys]
+        add(AgendaItem, items)
+        add(MeetingVersion, ({**versions[key % DIFFERENT_TEXTS], "meeting_id": key} for key in keys))
+        sittings = db.session.execute(select(Sitting.__table__).where(Sitting.id.in_(keys))).mappings().all()
+        records.add_to_index(sittings, items)
+
+
+def _minutes(seed: int) -> str:
+    chance = Random(seed)
+    lines = (f"{name_of(chance.randrange(150))}：{chance.choice(records.SAID)}\n" for _ in range(50))
+    return "".join(lines)[:CHARACTERS].strip()
+
+
+def _version(model: Any, minutes: str) -> dict[str, Any]:
+    frozen = json.loads(model["content"])
+    frozen["agenda"] = [{**frozen["agenda"][0], "text": minutes}]
+    content = json.dumps(frozen, ensure_ascii=False)
+    columns = {name: value for name, value in model.items() if name != "id"}
+    return {**columns, "content": content, "sha256": digest_of(content)}
+
+
+def _add_photographs(meeting_ids: Sequence[int]) -> None:
+    picture = BytesIO()
+    Image.new("RGB", (64, 48), "red").save(picture, "JPEG")
+    first = (db.session.scalar(select(func.max(File.id))) or 0) + 1
+    places = list(enumerate(((key, position) for key in meeting_ids for position in (1, 2)), first))
+    file = {"name": "照片.jpg", "mime": "image/jpeg", "octets": PHOTOGRAPH_OCTETS, "stored_by_id": MADE_BY_PROGRAM}
+
+    def stored(mark: str) -> str:
+        content = picture.getvalue() + mark.encode()
+        path = path_of(hashlib.sha256(content).hexdigest())
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(content)
+        return path.name
+
+    def file_row(key: int) -> dict[str, Any]:
+        return {
+            **file,
+            "id": key,
+            "digest": stored(f"{key}"),
+            "thumbnail_digest": stored(f"-{key}"),
+            "stored_at": now(),
+        }
+
+    add(File, (file_row(key) for key, _ in places))
+    link = {"added_at": now(), "added_by_name": records.TYPED_BY, "words": ""}
+    add(RecordFile, ({**link, "file_id": file_id, "meeting_id": key, "position": n} for file_id, (key, n) in places))
+
+
+def _add_rounds(years: int) -> None:
+    """Add a finished round with marks and results for each year. The demo's judge has sat in all of them."""
+    panel = [account("gu"), *rounds.bring_in_judges()[: rounds.PANEL - 1]]
+    places = rounds.open_places(STATIONS)
+    for year in range(today().year - years, today().year):
+        title = f"{year}年度评定"
+        rounds.hold(rounds.Size(title, STATIONS, INDICATORS), panel, places)
+        db.session.execute(update(Round).where(Round.title == title).values(year=year, stage=Stage.DECIDED))
+
+
+def add_earlier_backups() -> None:
+    """Write a manifest for each of the last thirty nights, with all of today's attachments."""
+    entries = {
+        f"files/{path.parent.name}/{path.name}": {"sha256": path.name, "octets": PHOTOGRAPH_OCTETS}
+        for path in sorted(settings().files_folder.glob("??/*"))
+    }
+    facts = {"engine": db.engine.name, **database_facts(db.session.connection()), "contents": entries}
+    for days in range(1, BACKUPS_KEPT + 1):
+        made_at = now() - timedelta(days=days)
+        folder = settings().backups / f"{local(made_at):%Y-%m-%d-%H%M%S}"
+        folder.mkdir(parents=True)
+        (folder / "manifest.json").write_text(json.dumps({"made_at": made_at.isoformat(), **facts}, indent=1), "utf-8")
