@@ -30,7 +30,7 @@ def backup_list() -> None:
     elif not backups:
         click.echo(f"{settings().backups} 里没有备份。从别处拿来的，把整个备份文件夹放到这里。")
     for backup in backups:
-        click.echo(f"{backup.name}  {backup.octets / (1 << 20):.1f} MB  日志 {backup.manifest['head']['seq']} 条")
+        click.echo(f"{backup.name}  {backup.octets / (1 << 20):.1f} MB  日志 {backup.summary.head['seq']} 条")
 
 
 @backup_group.command("drill", help="演练：恢复到临时位置，核对行数和审计链头。")

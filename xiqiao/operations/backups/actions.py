@@ -5,12 +5,12 @@ complete by itself, but shares unchanged attachments with the others through har
 only when everything is checked and synced, so an unfinished backup is never listed.
 """
 
-import json
 import shutil
 import tempfile
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import chain, count
 from pathlib import Path
+from typing import Any
 
 from sqlalchemy import inspect
 
@@ -30,9 +30,10 @@ from xiqiao.operations.backups.attachments import (
 from xiqiao.operations.backups.copy_lock import copying, delete_unfinished
 from xiqiao.operations.backups.databases import drop_scratch_databases, dump, live_connection
 from xiqiao.operations.backups.folder import claim_folder, folder_fault, note_other_disk, other_owner_fault
-from xiqiao.operations.backups.manifest import MANIFEST, Backup, load_backup, manifest_entry
+from xiqiao.operations.backups.manifest import Backup, manifest_entry, write_manifest
 from xiqiao.operations.backups.replacing import RESTORING
 from xiqiao.operations.backups.room import backups_to_remove, octets_needed
+from xiqiao.operations.backups.summaries import summarised_backups
 from xiqiao.operations.faults import FAULTS, BackupFault, as_backup_fault, cause_of, refuse_without_room
 from xiqiao.operations.schema import why_not_served
 from xiqiao.operations.settings import BACKUPS_KEPT, settings
@@ -42,15 +43,20 @@ DIGEST_LENGTH = 64
 NO_DATA = "没有备份：数据库不见了，或者是空的。原来有数据的，请从备份恢复。"
 
 
-def list_backups() -> list[Backup]:
-    """Return the complete backups, newest first. Backups dated in the future come last."""
-    backups = [backup for backup in map(load_backup, backup_folders()) if backup is not None]
+def list_backups(*, reread: bool = False) -> list[Backup]:
+    """Return the complete backups, newest first. Backups dated in the future come last.
+
+    Their summaries come from a cache. Pass `reread` before you delete, restore or approve a backup: it reads each
+    manifest, and so also notices one that the disk has damaged without changing its size or time.
+    """
+    backups = summarised_backups(backup_folders(), reread=reread)
     return sorted(backups, key=lambda backup: (not backup.is_ahead, backup.made_at, backup.name), reverse=True)
 
 
-def damaged_backups() -> list[str]:
-    """Return the names of the folders without a readable manifest."""
-    return [folder.name for folder in backup_folders() if load_backup(folder) is None]
+def damaged_backups(backups: Sequence[Backup] | None = None) -> list[str]:
+    """Return the names of the folders without a readable manifest. `backups` is the result of `list_backups`."""
+    listed = {backup.folder for backup in (list_backups() if backups is None else backups)}
+    return [folder.name for folder in backup_folders() if folder not in listed]
 
 
 def backup_folders() -> list[Path]:
@@ -73,11 +79,7 @@ def create_backup() -> Backup:
     with as_backup_fault("备份"):
         root.mkdir(mode=0o700, parents=True, exist_ok=True)
         with copying(root, delete_leftovers):
-            sources = find_sources(wanted_digests(), list_backups())
-            has_made_room = make_room(sources)  # first, since a full disk does not even take a folder
-            claim_folder()
-            with gone_afterwards(Path(tempfile.mkdtemp(prefix=PART, dir=root))) as part:
-                backup = write_backup(part, sources, has_made_room=has_made_room)
+            backup = _copy_everything(root)
         note_other_disk()
     try:
         if why_not_served() is None:  # before an upgrade the log may have another schema
@@ -86,10 +88,18 @@ def create_backup() -> Backup:
     except FAULTS as error:
         db.session.rollback()
         raise BackupFault(f"已备份到 {backup.folder}，但没能记入日志：{cause_of(error)}。") from error
-    for old_backup in list_backups()[BACKUPS_KEPT:]:
+    for old_backup in list_backups(reread=True)[BACKUPS_KEPT:]:
         if old_backup.name != backup.name:  # a clock set back makes the new one look old
             remove_backup(old_backup.folder)
     return backup
+
+
+def _copy_everything(root: Path) -> Backup:
+    sources = find_sources(wanted_digests(), list_backups())
+    has_made_room = make_room(sources)  # first, since a full disk does not even take a folder
+    claim_folder()
+    with gone_afterwards(Path(tempfile.mkdtemp(prefix=PART, dir=root))) as part:
+        return write_backup(part, sources, has_made_room=has_made_room)
 
 
 def wanted_digests() -> set[str]:
@@ -114,22 +124,26 @@ def make_room(sources: Sequence[AttachmentSource]) -> bool:
 
 def write_backup(part: Path, sources: Sequence[AttachmentSource] = (), *, has_made_room: bool = False) -> Backup:
     """Copy everything into the folder `part`, then give it its final name. Raises BackupFault."""
-    manifest = {"made_at": now().isoformat(), "engine": db.engine.name, **dump(part)}
-    if manifest["head"] is None:
+    facts = {"made_at": now().isoformat(), "engine": db.engine.name, **dump(part)}
+    if facts["head"] is None:
         raise BackupFault(NO_DATA)
-    contents = {path.name: manifest_entry(path) for path in part.iterdir()}
+    database_entries = {path.name: manifest_entry(path) for path in part.iterdir()}
     for source in sources:
         add_attachment(source.path, part / "files")
     copy_files(part / "files")  # those stored meanwhile; after the dump, so that every row has its file
-    for path in sorted(part.glob("files/??/*")):
-        contents[path.relative_to(part).as_posix()] = {"sha256": path.name, "octets": path.stat().st_size}
-    manifest |= {"contents": contents, "has_made_room": has_made_room, "lacks_links": not has_links(part)}
-    (part / MANIFEST).write_text(json.dumps(manifest, ensure_ascii=False, indent=1), "utf-8")
+    facts |= {"has_made_room": has_made_room, "lacks_links": not has_links(part)}
+    summary = write_manifest(part, facts, chain(database_entries.items(), _attachment_entries(part)))
     sync_tree(part)
     folder = free_name(part.parent)
     part.rename(folder)
     sync_folder(folder.parent)
-    return Backup(folder, manifest)
+    return Backup(folder, summary=summary)
+
+
+def _attachment_entries(part: Path) -> Iterator[tuple[str, dict[str, Any]]]:
+    for folder in sorted(part.glob("files/??")):
+        for path in sorted(folder.iterdir()):
+            yield f"files/{folder.name}/{path.name}", {"sha256": path.name, "octets": path.stat().st_size}
 
 
 def remove_backup(folder: Path) -> None:
@@ -171,7 +185,7 @@ def copy_files(target: Path) -> None:
 
 def sync_tree(folder: Path) -> None:
     """Sync the folders, the database and the manifest. Attachments were synced when they were stored or copied."""
-    for path in sorted(folder.rglob("*"), reverse=True):
+    for path in sorted([*folder.glob("*"), *folder.glob("files/*")], reverse=True):
         if path.is_dir():
             sync_folder(path)
         elif path.parent == folder:
@@ -181,7 +195,7 @@ def sync_tree(folder: Path) -> None:
 
 def find_backup(name: str | None) -> Backup:
     """Return the backup with this name, or the newest one. Raises BackupFault."""
-    backup = next((backup for backup in list_backups() if name in (None, backup.name)), None)
+    backup = next((backup for backup in list_backups(reread=True) if name in (None, backup.name)), None)
     if backup is None:
         name_text = "" if name is None else f"名为 {name} 的"
         raise BackupFault(backups_fault() or f"{settings().backups} 里没有{name_text}完整备份。")

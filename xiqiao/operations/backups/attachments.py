@@ -15,8 +15,9 @@ from pathlib import Path
 
 from sqlalchemy import Connection, column, inspect, select, table, union
 
-from xiqiao.files.disk import PART, gone_afterwards, is_intact, link_or_copy
+from xiqiao.files.disk import PART, gone_afterwards, link_or_copy
 from xiqiao.operations.backups.manifest import Backup
+from xiqiao.operations.backups.readings import is_found_intact
 from xiqiao.operations.faults import BackupFault
 from xiqiao.operations.settings import settings
 
@@ -45,7 +46,7 @@ RECORDS = {
 NO_RECORD = "已从记录里去掉的附件"
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, slots=True)
 class AttachmentSource:
     """Whole copy of an attachment, from which a new backup takes it."""
 
@@ -61,7 +62,7 @@ def place_in(files: Path, digest: str) -> Path:
 
 def is_whole(path: Path) -> bool:
     """Return whether the file fits its digest. A symbolic link does not count: its target may be gone tomorrow."""
-    return is_intact(path) and not path.is_symlink()
+    return is_found_intact(path) and not path.is_symlink()
 
 
 def first_whole(digest: str, folders: Iterable[Path]) -> Path | None:
@@ -70,7 +71,12 @@ def first_whole(digest: str, folders: Iterable[Path]) -> Path | None:
 
 def stored_digests(files: Path) -> set[str]:
     """Return the digests in a folder `files`, without unfinished and stray files."""
-    return {path.name for path in files.glob("??/*") if DIGEST.fullmatch(path.name)}
+    return set(filter(DIGEST.fullmatch, stored_names(files)))
+
+
+def stored_names(files: Path) -> set[str]:
+    """Return the names of all files in a folder `files`. One `glob` for all of them would keep every path in memory."""
+    return {path.name for folder in files.glob("??") for path in folder.glob("*")}
 
 
 def listed_digests(backup: Backup) -> set[str]:
@@ -108,7 +114,7 @@ def add_attachment(source: Path, files: Path) -> None:
     target = place_in(files, source.name)
     target.parent.mkdir(parents=True, exist_ok=True)
     link_or_copy(source, target)
-    if not target.samefile(source) and not is_intact(target):
+    if not target.samefile(source) and not is_found_intact(target, reread=True):
         raise BackupFault("没有备份：附件写到备份盘上就变了。请换一块备份盘。")
 
 

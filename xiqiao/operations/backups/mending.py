@@ -11,6 +11,7 @@ from xiqiao.files.disk import is_intact, path_of
 from xiqiao.files.models import File
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.operations.backups.attachments import attached_digests, first_whole
+from xiqiao.operations.backups.readings import is_found_intact
 from xiqiao.operations.backups.restore import attachment_folders, restore_files
 from xiqiao.operations.settings import MENDED_SHOWN
 
@@ -47,7 +48,7 @@ def _damaged_in_use() -> set[str]:
     attached = attached_digests(db.session.connection())
     damaged = set()
     for file in db.session.execute(select(File.digest, File.thumbnail_digest).distinct()).all():
-        digests = {digest for digest in file if digest and not is_intact(path_of(digest))}
+        digests = {digest for digest in file if digest and not is_found_intact(path_of(digest))}
         if digests and (file.digest in attached or _is_in_final_version(file.digest)):
             damaged |= digests
     return damaged

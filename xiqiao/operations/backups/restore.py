@@ -11,7 +11,7 @@ from sqlalchemy import Connection, Engine
 from xiqiao.audit.record import audit_log
 from xiqiao.core.db import db
 from xiqiao.files.disk import PART, gone_afterwards, path_of, sync_file, sync_folder
-from xiqiao.operations.backups.actions import delete_leftovers, list_backups
+from xiqiao.operations.backups.actions import backup_folders, delete_leftovers
 from xiqiao.operations.backups.attachments import (
     first_whole,
     is_whole,
@@ -110,7 +110,7 @@ def restore(backup: Backup, report: Callable[[str], None] = lambda sentence: Non
 
 def attachment_folders() -> list[Path]:
     """Return the folder `files` of each backup. Those from before a backup disk was set up lie in the instance."""
-    return [*(backup.files for backup in list_backups()), *settings().instance.glob("backups/*/files")]
+    return [*(folder / "files" for folder in backup_folders()), *settings().instance.glob("backups/*/files")]
 
 
 def _files_to_restore(backup: Backup, connection: Connection) -> tuple[list[Path], list[str]]:

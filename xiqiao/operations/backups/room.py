@@ -11,7 +11,7 @@ from xiqiao.operations.backups.attachments import AttachmentSource
 from xiqiao.operations.backups.checks import database_fault, is_restorable
 from xiqiao.operations.backups.databases import octets_of_copy
 from xiqiao.operations.backups.manifest import Backup
-from xiqiao.operations.faults import RESERVE
+from xiqiao.operations.faults import RESERVE, BackupFault
 from xiqiao.operations.settings import BACKUPS_KEPT, FEWEST_BACKUPS, settings
 
 #: Size of a block where the system does not tell it, as on Windows: the usual one of exFAT, which has the largest.
@@ -56,10 +56,11 @@ def _removable(backups: Sequence[Backup], needed: Collection[Path]) -> list[Back
     removable = []
     restorable_count = 0
     for backup in backups:
-        with suppress(OSError):  # a backup that cannot be read stays
-            if restorable_count >= FEWEST_BACKUPS or database_fault(backup):
+        reread = Backup(backup.folder)  # reads its manifest whatever the cache says, and is dropped before the next
+        with suppress(OSError, BackupFault):  # a backup that cannot be read stays
+            if reread.manifest and (restorable_count >= FEWEST_BACKUPS or database_fault(reread)):
                 removable.append(backup)
-            elif is_restorable(backup):
+            elif is_restorable(reread):
                 restorable_count += 1
     return [backup for backup in reversed(removable) if backup.files not in needed]
 
