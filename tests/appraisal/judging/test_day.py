@@ -95,6 +95,17 @@ def test_day_page_of_a_judge_lists_stations_in_the_order_of_the_visits(context):
     assert lines == [(3, ""), (2, ""), (4, "另一轮"), (1, "2026年星级评定")]
 
 
+def test_day_page_reads_no_sheets_of_a_finished_round(context, monkeypatch):
+    finished, _ = scoring("东一", title="去年的")
+    finished.stage = Stage.DECIDED
+    read_rounds = []
+    monkeypatch.setattr(
+        "xiqiao.appraisal.judging.day_lines.sheet_lines", lambda judge: read_rounds.append(judge.round.title) or []
+    )
+    day_lines(person(A).id)
+    assert read_rounds == ["2026年星级评定"]
+
+
 def test_day_page_is_cacheable_only_for_the_judges_offline_copy(visitor):
     def headers(reader, sent):
         return reader.client.get("/sheets/day", headers=sent).headers

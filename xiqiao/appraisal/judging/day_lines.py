@@ -9,7 +9,8 @@ from typing import Any
 from sqlalchemy import func, select
 
 from xiqiao.appraisal.judging.lines import SheetLine, sheet_lines
-from xiqiao.appraisal.models import Judge, Station
+from xiqiao.appraisal.models import Judge, Round, Station
+from xiqiao.appraisal.rounds.stages import MARKING
 from xiqiao.appraisal.sheets.cards import IndicatorCard, blank_card, in_own_points, scaling_factor
 from xiqiao.appraisal.sheets.models import Photograph, SharedMark
 from xiqiao.appraisal.sheets.queries import reopened_ids, sheet_indicators
@@ -54,7 +55,7 @@ def day_lines(account_id: int, only_round_id: int | None = None) -> list[DayLine
 
     Unsubmitted sheets come first; among them today's visits; and among those the sheets that have marks.
     """
-    seats = db.session.scalars(own_judges(account_id))
+    seats = db.session.scalars(own_judges(account_id).where(Round.stage.in_(MARKING)))
     judges = [judge for judge in seats if judge.is_active and only_round_id in (None, judge.round_id)]
     open_lines = [(judge, line) for judge in judges for line in sheet_lines(judge) if _is_to_fill_in(judge, line)]
     indicators = {round_: sheet_indicators(round_) for round_ in {judge.round for judge, _ in open_lines}}
