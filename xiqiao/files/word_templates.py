@@ -13,6 +13,7 @@ from xml.parsers import expat
 
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.settings import DOCX
+from xiqiao.files.subprocesses import output_of
 from xiqiao.files.uploads import refuse_bomb, refuse_size, sniff
 
 #: Most bytes of the uploaded file.
@@ -172,9 +173,4 @@ def fill(template: bytes, fields: Fields, values: dict[str, Any], mark: str = ""
 def run_filler(request: dict[str, Any]) -> Any:
     """Run the filler as a process of its own, with limits of time and memory, and return its answer."""
     command = [sys.executable, "-I", str(FILLER)]
-    message = json.dumps(request).encode()
-    # The command is fixed; the request goes in by standard input. In its own session, Ctrl-C does not reach it.
-    process = subprocess.run(  # noqa: S603
-        command, input=message, capture_output=True, timeout=FILLER_TIMEOUT_SECONDS, check=False, start_new_session=True
-    )
-    return json.loads(process.stdout)
+    return json.loads(output_of(command, FILLER_TIMEOUT_SECONDS, json.dumps(request).encode()))
