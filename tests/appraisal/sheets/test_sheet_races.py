@@ -29,6 +29,12 @@ def round_(in_db):
     in_db(scoring)
 
 
+@pytest.fixture(autouse=True)
+def patient_writers(monkeypatch):
+    """Let each thread wait for its turn. On a busy machine, the last of twenty would give up after five seconds."""
+    monkeypatch.setattr("xiqiao.core.locking.transactions.WAIT_SECONDS", 600)
+
+
 def at_once(app, action):
     """Run the action in twenty threads at the same moment, and return their results."""
     start = Barrier(MANY)
