@@ -13,8 +13,20 @@ from xiqiao.home.manuals.library import PICTURE_DENSITY
 MARK = "#ff8a00"
 #: CSS pixels that are shown above and below a control.
 ABOVE, BELOW = 130, 34
-#: Height of the grey band that stands for a part that is left out, in the picture's pixels.
-GAP = 14
+#: Height of the grey band with an ellipsis that stands for a part that is left out, in the picture's pixels.
+GAP = 27
+#: Script that returns top and bottom of everything that a cut must not cross: lines of text, controls and images.
+UNCUT_SPANS = """() => {
+  const isShown = element => element.checkVisibility({visibilityProperty: true});
+  const controls = [...document.querySelectorAll('button, .button, input, select, textarea, img, svg')];
+  const rectangles = controls.filter(isShown).map(control => control.getBoundingClientRect());
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), range = document.createRange();
+  while (texts.nextNode()) {
+    range.selectNode(texts.currentNode);
+    if (isShown(texts.currentNode.parentElement)) rectangles.push(...range.getClientRects());
+  }
+  return rectangles.filter(rectangle => rectangle.width > 1).map(rectangle => [rectangle.top, rectangle.bottom]);
+}"""
 #: A palette keeps the pictures small enough for a slow network.
 COLOURS = 48
 
@@ -35,20 +47,24 @@ class Camera:
         page.set_viewport_size({"width": viewport["width"], "height": height})  # moves sticky bars to the end
         boxes = [control.bounding_box() for control in controls]
         heading = page.locator("h1").bounding_box()
+        uncut_spans = page.evaluate(UNCUT_SPANS)
         picture = _marked(page, boxes)
         page.set_viewport_size(viewport)
         spans = [(0, heading["y"] + heading["height"] + 8)]
         spans += [(box["y"] - ABOVE, min(box["y"] + box["height"] + BELOW, height)) for box in boxes]
-        self._save(name, _joined(picture, spans))
-
-    def shoot_screen(self, name: str, *controls: Locator) -> None:
-        """Save a phone's screen as it is."""
-        for control in controls:
-            control.scroll_into_view_if_needed()
-        self._save(name, _marked(controls[0].page, [control.bounding_box() for control in controls]))
+        clean_spans = [(_cut(top, -1, uncut_spans), _cut(bottom, 1, uncut_spans)) for top, bottom in spans]
+        self._save(name, _joined(picture, clean_spans))
 
     def _save(self, name: str, picture: Image.Image) -> None:
         picture.quantize(COLOURS, Image.Quantize.FASTOCTREE).save(self.folder / f"{name}.png", optimize=True)
+
+
+def _cut(y: float, step: int, uncut_spans: list[list[float]]) -> int:
+    """Return the first height from `y`, upward or downward, that crosses none of the spans."""
+    y = round(y)
+    while any(top < y < bottom for top, bottom in uncut_spans):
+        y += step
+    return y
 
 
 def _marked(page: Page, boxes: list[dict[str, float]]) -> Image.Image:
@@ -69,9 +85,11 @@ def _joined(picture: Image.Image, spans: list[tuple[float, float]]) -> Image.Ima
         else:
             merged.append([max(top, 0), bottom])
     strips = [picture.crop((0, top * PICTURE_DENSITY, picture.width, end * PICTURE_DENSITY)) for top, end in merged]
-    joined = Image.new("RGB", (picture.width, sum(strip.height + GAP for strip in strips) - GAP), "#cccccc")
+    joined = Image.new("RGB", (picture.width, sum(strip.height + GAP for strip in strips) - GAP), "#dddddd")
     top = 0
     for strip in strips:
         joined.paste(strip, (0, top))
         top += strip.height + GAP
+        for x in range(joined.width // 2 - 45, joined.width // 2 + 46, 18):
+            ImageDraw.Draw(joined).circle((x, top - GAP // 2), 3, fill="#555555")
     return joined

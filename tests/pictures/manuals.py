@@ -60,6 +60,7 @@ def _write_minutes(browser: Browser, address: str, camera: Camera) -> None:
         press(page, "提交主持人确认")
         page.get_by_text("待温家兴确认").first.wait_for()
 
+        page.set_viewport_size(PHONE)
         _switch_to(page, address, "wen")
         camera.shoot("meetings-6", control(page, "请确认会议记录"))
         control(page, "请确认会议记录").click()
@@ -94,9 +95,9 @@ def _plan_party_days(browser: Browser, address: str, camera: Camera) -> None:
 
 
 def _hold_party_day(browser: Browser, address: str, camera: Camera) -> None:
-    with behind_door(browser, address, "Clerk:", COMPUTER) as page:
+    with behind_door(browser, address, "Clerk:", PHONE) as page:
         page.goto(f"{address}calendar")
-        party_day = page.locator("main a[href^='/calendar/events/']", has_text="主题党日").first
+        party_day = page.locator("main a[href^='/calendar/events/']:visible", has_text="主题党日").first
         camera.shoot("calendar-7", party_day)
         party_day.click()
         camera.shoot("calendar-8", control(page, "复制通知"))
@@ -111,11 +112,11 @@ def _hold_party_day(browser: Browser, address: str, camera: Camera) -> None:
     with behind_door(browser, address, "Member:", PHONE) as page:
         page.context.clear_cookies()
         page.goto(card_url.replace(PUBLIC_URL, address))
-        camera.shoot_screen("calendar-11", control(page, "我是何炳坤，记住我"))
+        camera.shoot("calendar-11", control(page, "我是何炳坤，记住我"))
         press(page, "我是何炳坤，记住我")
         page.get_by_text("这部手机不再记住我").wait_for(state="attached")
         page.goto(notice_url.replace(PUBLIC_URL, address))
-        camera.shoot_screen("calendar-12", control(page, "参加"), control(page, "请假"))
+        camera.shoot("calendar-12", control(page, "参加"), control(page, "请假"))
 
 
 def _take_attendance(page: Page, address: str, camera: Camera) -> None:
@@ -163,17 +164,17 @@ def _finish_round(browser: Browser, address: str, camera: Camera) -> None:
         slip_url = control(page, "在这部手机上打开").get_attribute("href")
         page.context.clear_cookies()
         page.goto(slip_url.replace(PUBLIC_URL, address))
-        camera.shoot_screen("appraisal-7", control(page, "开始评分"))
+        camera.shoot("appraisal-7", control(page, "开始评分"))
     with behind_door(browser, address, "Judge:", PHONE) as page:
         page.locator("b:visible", has_text="12 / 15").wait_for()
         control(page, "站点").click()
         station = page.locator("main a:visible", has_text="东四").first
-        camera.shoot_screen("appraisal-8", control(page, "下载评分表"), station)
+        camera.shoot("appraisal-8", control(page, "下载评分表"), station)
         station.click()
         for title in ("安全与卫生", "办实事成效", "亮身份"):
             choice = page.locator("[data-card]:visible", has_text=title).locator("label").first
             choice.click()
-        camera.shoot_screen("appraisal-9", choice, page.get_by_role("button", name="提交"))
+        camera.shoot("appraisal-9", choice, page.get_by_role("button", name="提交"))
         press(page, "提交")
         page.locator("[data-outcome]", has_text="今日评分已完成").wait_for()
     with behind_door(browser, address, "Office:", COMPUTER) as page:
