@@ -6,7 +6,7 @@ from functools import cache
 
 from xiqiao.config import ROOT
 
-PLACES = ("xiqiao", "templates", "static/js", "static/css", "tests", "tools", "bench", "docs", ".ci")
+PLACES = ("xiqiao", "templates", "static/js", "static/css", "tests", "tools", "bench", "docs", ".ci", ".github")
 TEXTS = {".py", ".html", ".js", ".css", ".csv", ".md", ".toml", ".in", ""}
 #: A page, and a heading of it: `docs/rules.md#votes`.
 NAMED = re.compile(r"([\w./-]*\w\.md)(?:#([\w-]+))?")
