@@ -15,15 +15,15 @@ MARK = "#ff8a00"
 ABOVE, BELOW = 130, 34
 #: Height of the grey band with an ellipsis that stands for a part that is left out, in the picture's pixels.
 GAP = 27
-#: Script that returns top and bottom of everything that a cut must not cross: lines of text, controls and images.
+#: Script that returns top and bottom of everything that a cut must not cross: texts, controls and images.
 UNCUT_SPANS = """() => {
   const isShown = element => element.checkVisibility({visibilityProperty: true});
-  const controls = [...document.querySelectorAll('button, .button, input, select, textarea, img, svg')];
+  const controls = [...document.querySelectorAll('button, .button, label, input, select, textarea, img, svg')];
   const rectangles = controls.filter(isShown).map(control => control.getBoundingClientRect());
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), range = document.createRange();
   while (texts.nextNode()) {
     range.selectNode(texts.currentNode);
-    if (isShown(texts.currentNode.parentElement)) rectangles.push(...range.getClientRects());
+    if (isShown(texts.currentNode.parentElement)) rectangles.push(range.getBoundingClientRect());
   }
   return rectangles.filter(rectangle => rectangle.width > 1).map(rectangle => [rectangle.top, rectangle.bottom]);
 }"""
@@ -46,7 +46,7 @@ class Camera:
         height = page.evaluate("document.documentElement.scrollHeight")
         page.set_viewport_size({"width": viewport["width"], "height": height})  # moves sticky bars to the end
         boxes = [control.bounding_box() for control in controls]
-        heading = page.locator("h1").bounding_box()
+        heading = page.get_by_role("heading", level=1).first.bounding_box()
         uncut_spans = page.evaluate(UNCUT_SPANS)
         picture = _marked(page, boxes)
         page.set_viewport_size(viewport)
