@@ -33,7 +33,8 @@ from xiqiao.core.db import db
 from xiqiao.demo.township import CAST
 from xiqiao.files.uploads import inspect
 from xiqiao.members.models import Member
-from xiqiao.operations.backups.actions import MANIFEST, create_backup, list_backups
+from xiqiao.operations.backups.actions import create_backup, list_backups
+from xiqiao.operations.backups.manifest import MANIFEST
 
 ONESELF = "judge-b"
 #: A judge, the office, a stranger, the chair, an auditor, a leader, a station, and a judge of no round. With `--soak`,
