@@ -11,6 +11,9 @@ from xiqiao.files.uploads import Received
 from xiqiao.meetings.editor.start_form import StartForm
 from xiqiao.meetings.reading.word_file import NO_TEXT, read_word_file
 
+#: XPath of the parts that Word does not show.
+UNSEEN = 'ancestor::w:del or ancestor::w:moveFrom or ancestor::*[local-name()="Fallback"]'
+
 
 def text_of_word_file(content: bytes) -> str:
     """Return the text of a .docx that passed the checks of an upload. Raises RuleBroken if it has none."""
