@@ -189,7 +189,7 @@ def check_member(member, clerk):
 
 def check_clerk(visitor):
     """The clerk presses what the hints name, and nothing else."""
-    clerk = Clerk(visitor, JOB).press("填入一份示例记录").press("开始记录").press("都对")
+    clerk = Clerk(visitor, JOB).press("填入一份示例记录").tick("支部党员大会").press("开始记录").press("都对")
     assert "下一步请点" not in clerk.page
     assert visitor.open(JOB, 303).location == clerk.path
     assert "已记为党员大会决议" in clerk.press("记为党员大会决议", subject="装路灯").page

@@ -40,7 +40,8 @@ def _write_minutes(browser: Browser, address: str, camera: Camera) -> None:
         camera.shoot("meetings-1", control(page, "记录会议"))
         control(page, "记录会议").click()
         press(page, "填入一份示例记录")
-        page.locator("[name=kinds]:checked").wait_for(state="attached")
+        page.get_by_role("button", name="填入一份示例记录").wait_for(state="detached")
+        page.get_by_text("支部党员大会", exact=True).click()
         camera.shoot(
             "meetings-2", page.locator("[name=text]"), control(page, "支部党员大会"), control(page, "开始记录")
         )

@@ -41,7 +41,8 @@ def take_pictures(browser: Browser, address: str, folder: Path) -> None:
         page.locator("[data-outcome]", has_text="今日评分已完成").wait_for()
     with behind_door(browser, address, "Clerk:") as page:
         press(page, "填入一份示例记录")
-        page.locator("[name=kinds]:checked").wait_for(state="attached")
+        page.get_by_role("button", name="填入一份示例记录").wait_for(state="detached")
+        page.get_by_text("支部党员大会", exact=True).click()
         press(page, "开始记录")
         page.get_by_role("button", name="都对").wait_for()
         page.reload()  # drops the flash message
