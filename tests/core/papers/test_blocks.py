@@ -27,10 +27,43 @@ def test_short_block_stays_on_the_same_page_as_the_signatures_after_it():
         for block in (
             paragraph("字" * (299 + more), "："),
             Table([], "行" * (5 + more), []),
-            Facts("行" * (10 + more)),
+            Facts([("名", "值")] * (10 + more)),
         ):
             assert Paper("", [block, *signed]).free_and_kept_blocks == (
                 ([block], signed) if more else ([], [block, *signed])
             )
     assert Paper("", signed).free_and_kept_blocks == ([], signed)
     assert Paper("", signed[::-1]).free_and_kept_blocks == (signed[::-1], [])
+
+
+def test_only_tall_rows_may_break_across_pages():
+    texts = ["短", "字" * 700, "行\n" * 9, "字" * 60]
+    cells = [Cell(tuple((Run(line),) for line in text.splitlines())) for text in texts]
+    for block in (
+        Facts([("名", text) for text in texts]),
+        Table("名注", [("名", text) for text in texts], [30, 126]),
+        blocks.Grid([(cells[0], cell) for cell in cells]),
+    ):
+        assert (block.long_rows, block.is_long) == ({1, 2}, True), block.kind
+    assert blocks.Grid([(cells[0], cells[1]._replace(down=2)), (cells[0], None), cells[::3]]).long_rows == {0, 1}
+
+
+def test_few_rows_with_many_lines_are_not_kept_on_one_page():
+    assert [Table("注", [["行\n" * 3]] * count, [99]).is_long for count in (2, 3)] == [False, True]
+
+
+def test_labels_of_a_pasted_table_keep_their_width_beside_long_text():
+    label, text = Cell(((Run("会议内容"),),)), Cell(((Run("字" * 99),),))
+    assert blocks.Grid([(label, text, label, text)]).shares == [13.9, 36.1, 13.9, 36.1]
+
+
+def test_signatures_of_an_own_text_stay_with_all_its_small_print():
+    ending = [
+        blocks.Note("登记", is_tight=True),
+        Table("名", "甲" * 7, [30]),
+        blocks.Note("录入"),
+        blocks.Signatures("甲"),
+    ]
+    text, grid = paragraph("散会"), blocks.Grid([(Cell(((Run("格"),),)),)])
+    assert Paper("", [grid, text, *ending], is_own_text=True).free_and_kept_blocks == ([grid], [text, *ending])
+    assert Paper("", [text, grid, *ending], is_own_text=True).free_and_kept_blocks == ([text, grid], ending)

@@ -232,3 +232,35 @@ def test_draft_pages_have_a_draft_mark_and_a_page_number_at_the_outer_edge():
     ]
     assert document.settings.odd_and_even_pages_header_footer
     assert "PAGE" in section.footer._element.xml
+
+
+def test_tall_row_may_break_in_each_kind_of_table_and_is_not_tied_to_the_signatures():
+    texts = "短", "字" * 700
+    for block in (
+        blocks.Facts([("名", text) for text in texts]),
+        blocks.Table("注", [[text] for text in texts], [150]),
+        blocks.Grid([[Cell(((Run(text),),))] for text in texts]),
+    ):
+        (table,) = drawn(Paper("表", [block, blocks.Signatures("甲")])).tables
+        short, tall = (row._tr.xml for row in table.rows[-2:])
+        assert ("cantSplit" in short, "cantSplit" in tall, "keepNext" in tall) == (True, False, False), block.kind
+
+
+def test_own_text_is_set_in_14_points_and_the_next_paper_is_not():
+    content = blocks.Grid([[Cell(((Run("格"),),))]]), paragraph("甲"), paragraph("乙"), blocks.Note("登", is_tight=True)
+    assert (
+        outline(*content, blocks.Signatures("丙"), is_own_text=True)
+        == """
+CENTER 题 方正20 space_after=6
+[156]
+LEFT 格 仿宋12
+JUSTIFY 甲 仿宋14 first_line_indent=28
+JUSTIFY 乙 仿宋14 first_line_indent=28 keep_with_next
+LEFT 登 仿宋9 space_before=2 keep_with_next
+JUSTIFY keep_with_next
+LEFT 丙（签字）： 仿宋14 keep_with_next
+LEFT 　　　　　年　　月　　日 仿宋14
+"""
+    )
+    document = drawn(Paper("题", [], is_own_text=True), Paper("题", [paragraph("丁")]))
+    assert described(document.paragraphs[-1]) == "JUSTIFY 丁 仿宋16 first_line_indent=32"

@@ -18,10 +18,11 @@ _MOST_TITLE_LINES = 3
 _BLANK = "＿" * 14
 
 
-def own_text_blocks(record: Record, facts: Sequence[tuple[str, str]]) -> Iterator[Block]:
-    """Yield the text, and then the `facts`, the votes and the tasks. A blank fact gets a line to write on."""
+def own_text_blocks(record: Record, facts: Sequence[tuple[str, str]], grades: Sequence[Block] = ()) -> Iterator[Block]:
+    """Yield the text, the `grades`, the `facts`, the votes and the tasks. A blank fact gets a line to write on."""
     minutes = record.topics[0]
     yield from topic_blocks(record, minutes._replace(votes=[], tasks=[]))
+    yield from grades
     presenter = record.agenda[0]["presenter"]
     pairs = [("类别", "、".join(record.kinds)), *facts]
     if presenter and "授课人" not in dict(facts):
