@@ -39,6 +39,7 @@ from xiqiao.meetings.records.roll_refresh import refresh_roll
 from xiqiao.meetings.records.snapshot import Content, digest_of
 from xiqiao.meetings.tasks.actions import close_task_unchecked, reopen_task
 from xiqiao.meetings.workflow.content import content_of, digest_now
+from xiqiao.meetings.workflow.paper_form import choose_table
 from xiqiao.meetings.workflow.readiness import finalising_errors
 
 #: Confirmation text of a record that is kept elsewhere. No chair confirms it here, and it is stored as PAPER.
@@ -213,7 +214,10 @@ def archive(meeting: Meeting, *, by: Person | None, at: datetime) -> None:
 
 
 def reopen(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> None:
-    """Reopen a final record (重新打开). The finalised content remains as a version."""
+    """Reopen a final record (重新打开). The finalised content remains as a version.
+
+    The next version gets the table, since the pasted text would show a correction only in the small print below it.
+    """
     if not meeting.is_settled:
         raise RuleBroken(f"这份记录是“{meeting.state.label}”，已定稿的才能重新打开。")
     if not meeting.versions:
@@ -224,6 +228,8 @@ def reopen(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) ->
     last_version.reopened_by_name = actor_name(by)
     last_version.reopen_reason = reason
     _make_draft(meeting)
+    if meeting.sitting.minutes:
+        choose_table(meeting, is_table=True)
     meeting.finalised_at = None
     meeting.number = meeting.number or meeting.listed_number  # so that it can be corrected too
     meeting.listed_number = None

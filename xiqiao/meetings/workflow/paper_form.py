@@ -4,13 +4,15 @@ from collections.abc import Collection
 from datetime import date
 
 from xiqiao.meetings.models import Meeting, refuse_settled
-from xiqiao.meetings.proposals.differences import has_accepted_differences
+from xiqiao.meetings.proposals.differences import Comparison, has_accepted_differences
 from xiqiao.meetings.reading import marks
 from xiqiao.meetings.reading.head import head_of
+from xiqiao.meetings.records.display import Record
+from xiqiao.meetings.records.snapshot import content_in
 from xiqiao.meetings.settings import LECTURE_APART, TABLE_REQUIRED
 from xiqiao.rulebook.queries import in_force
 
-#: Key in `Meeting.answers` of a recorder who chose the table. It is stored: keep it.
+#: Key in `Meeting.answers` of the choice of the table. It is stored: keep it.
 _TABLE = "table"
 
 
@@ -21,23 +23,60 @@ def has_lecture_apart(kind_keys: Collection[str], on: date) -> bool:
 
 def may_print_own_text(meeting: Meeting) -> bool:
     """Return whether the record is one pasted text with a head, which nothing in the record is known to contradict."""
-    sitting = meeting.sitting
-    items = [item for item in sitting.items if item.is_written or not item.followed]
-    if meeting.answers is None or not meeting.is_kept_here or items != [sitting.minutes] or in_force(TABLE_REQUIRED):
+    return _has_text_with_head(meeting) and not _obstacle_text(meeting)
+
+
+def prints_own_text(meeting: Meeting, comparison: Comparison | None = None) -> bool:
+    """Return whether the pasted text is the paper. A caller passes in the `comparison` that it already has."""
+    return not meeting.has_answered(_TABLE) and _has_text_with_head(meeting) and not _obstacle_text(meeting, comparison)
+
+
+def _has_text_with_head(meeting: Meeting) -> bool:
+    minutes = meeting.sitting.minutes
+    if meeting.answers is None or not meeting.is_kept_here or minutes is None:
         return False
-    head = head_of(items[0].text)
+    head = head_of(minutes.text)
     has_place_or_chair = marks.places_in(head) or marks.with_word(head, marks.ROLES["chair"])
-    has_head = has_place_or_chair and marks.with_word(head, marks.DAY)
-    is_one_sheet = not has_lecture_apart([kind.key for kind in sitting.kinds], sitting.day)
-    return bool(has_head) and is_one_sheet and not has_accepted_differences(meeting)
+    return bool(has_place_or_chair and marks.with_word(head, marks.DAY))
 
 
-def prints_own_text(meeting: Meeting) -> bool:
-    return not meeting.has_answered(_TABLE) and may_print_own_text(meeting)
+def _obstacle_text(meeting: Meeting, comparison: Comparison | None = None) -> str:
+    """Return the reason why a text with a head cannot be the paper; "" if it can."""
+    sitting = meeting.sitting
+    if in_force(TABLE_REQUIRED):
+        return "党建办规定会议记录一律用统一表格，所以不照原文印。"
+    if [item for item in sitting.items if item.is_written or not item.followed] != [sitting.minutes]:
+        return "除了原文，这份记录还有别的议题，所以用统一表格印。"
+    if has_lecture_apart([kind.key for kind in sitting.kinds], sitting.day):
+        return "党员大会和党课要各印一张，所以用统一表格印。"
+    if comparison.accepted if comparison else has_accepted_differences(meeting):
+        return "记录和原文有不一致的地方（点过“记录无误”或“不记入”），所以用统一表格印，把登记的内容放在最前面。"
+    return ""
+
+
+def table_reason_text(meeting: Meeting, *, reads_criticism: bool) -> str:
+    """Explain why a record with pasted minutes is shown as the table; "" if its text could never be the paper."""
+    minutes = meeting.sitting.minutes
+    if minutes and minutes.is_criticism and not reads_criticism:
+        return "原文只给本支部和党建办查看，所以这一份用统一表格印。"
+    if not _has_text_with_head(meeting):
+        return ""
+    if meeting.finalised_at:
+        return "这份记录定稿时用的是统一表格，定稿后样式不再改变。"
+    if obstacle := _obstacle_text(meeting):
+        return obstacle
+    if meeting.versions:
+        return "这份记录重新打开过，所以用统一表格印；要改为照原文印，请先核对原文，把更正的内容也改进去。"
+    return "这份记录选了“改用统一表格”，所以不照原文印。"
+
+
+def was_final_as_own_text(meeting: Meeting) -> bool:
+    """Return whether the pasted text is the paper of the last version."""
+    return bool(meeting.versions) and Record(content_in(meeting.versions[-1])).is_own_text
 
 
 def choose_table(meeting: Meeting, *, is_table: bool) -> None:
-    """Store the recorder's choice. Raises RuleBroken for a final record."""
+    """Store the choice of the form. Raises RuleBroken for a final record."""
     refuse_settled(meeting)
     if is_table:
         meeting.note_answers(_TABLE)
