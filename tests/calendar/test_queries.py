@@ -43,6 +43,14 @@ def test_usual_theme_is_the_last_one_used_for_the_kind_unless_it_has_expired(con
     assert [usual_theme([kind_of("party_day")], year).name for year in (2030, 2031)] == ["做红色达人", "主题党日"]
 
 
+def test_theme_that_needs_teaching_is_never_proposed(context):
+    published(theme="做红色达人")
+    published(theme="游红色西樵", teaching="重温入党誓词")
+    one(Theme, name="游红色西樵").explanation = "群众性活动"
+    assert usual_theme([kind_of("party_day")], 2030).name == "做红色达人"
+    assert usual_theme([kind_of("activity")], 2030) is None
+
+
 def test_event_kinds_are_found_in_a_text_by_their_longest_matching_name(context):
     found = kind_finder(kinds()[1:])("民主评议暨支部委员会换届选举，民主评议党员，上党课，支部大会")
     assert default_title(found) == "民主评议党员、换届选举、党课"

@@ -90,7 +90,9 @@ def test_secretary_can_add_a_place_in_their_own_village(visitor, read_row):
     assert (new_place.capacity, new_place.opened_on.year) == (8, 2020)
     assert {name: getattr(new_place, name) for name in texts} == texts
     wen.fill_in(f"/places/{new_place.id}/edit", access="booking")
-    assert "需要预约" in wen.open(f"/places/{new_place.id}").words.partition("修改记录")[0]
+    facts = wen.open(f"/places/{new_place.id}").words.partition("修改记录")[0]
+    assert ("需要预约" in facts, "075786800002 请先电话预约" in facts) == (True, True)
+    assert "阵地" in wen.open("/find?words=预约").words
 
 
 def test_resource_forms_refuse_invalid_values(visitor):

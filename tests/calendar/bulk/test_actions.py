@@ -252,7 +252,8 @@ def test_bulk_publish_uses_one_timestamp_and_skips_incomplete_drafts(context, mo
     assert units_by_outcome(act) == (["东一"], ["东一"])
     run_jobs()
     assert (ready.published_at, bare.state) == (act.at, EventState.DRAFT)
-    assert all_of(act, ActEventState.LEFT) == [(bare.id, "“游红色西樵”要写明教学内容，不能只是参观休闲。")]
+    refusal = "“游红色西樵”要写明教学内容，不能只是参观休闲。请写上教学内容，或者换一个主题。"
+    assert all_of(act, ActEventState.LEFT) == [(bare.id, refusal)]
     undo(act)
     assert (ready.state, told_of(ready)) == (EventState.DRAFT, [])
 

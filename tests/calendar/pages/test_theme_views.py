@@ -1,9 +1,14 @@
 """Themes and kinds of events, written by the office."""
 
-from tests.cast import one
+import re
+
+from tests.actions import plan_event
+from tests.calendar.helpers import drawn_up, loaded, published
+from tests.cast import one, unit
 from tests.log import logged
-from xiqiao.calendar.models import Kind, Theme, Whose
-from xiqiao.calendar.themes.queries import kinds, kinds_by_ids, themes
+from xiqiao.calendar.models import EventState, Kind, Theme, Whose
+from xiqiao.calendar.themes.queries import kind_of, kinds, kinds_by_ids, themes
+from xiqiao.core.db import db
 
 
 def test_theme_can_be_added_and_edited_but_not_duplicated(visitor, ids):
@@ -41,3 +46,26 @@ def test_office_can_add_and_deactivate_an_event_kind(visitor):
     assert "学习沙龙" in zhou.open("/calendar/themes")
     assert (kinds()[0].name, kinds_by_ids([kind.id])) == ("读书会", [kind])
     assert logged(about=kind)[1:] == ["周小敏维护了活动类别 学习沙龙{'在用': ['是', '否']}"]
+
+
+def test_activity_asks_for_its_theme_instead_of_taking_that_of_an_earlier_one(visitor):
+    published(theme="传红色经典", kinds=("activity",))
+    values = {"kinds": [kind_of("activity").id], "title": "迎春写春联", "starts": "9:00"}
+    feng = visitor("feng")
+    page = feng.open("/calendar/events/new")
+    refusal = feng.submit(page, f"/calendar/events/new?unit={unit('东一').id}", status=422, **values)
+    assert "请选择主题" in refusal
+    assert re.search(r"<details open>\s*<summary>主题", refusal.html)
+
+
+def test_draft_that_is_refused_for_its_theme_shows_the_form_that_changes_it(visitor):
+    event = plan_event(drawn_up(theme="游红色西樵", kinds=("activity",), title="迎春写春联", place_words="祠堂"))
+    db.session.commit()
+    feng, path = visitor("feng"), f"/calendar/events/{event.id}"
+    refusal = feng.fill_in(path, f"{path}/publication", status=422)
+    assert "或者换一个主题" in refusal
+    assert refusal.form(f"{path}/edit")["fields"]["placed"] == "0:祠堂"
+    feng.submit(refusal, f"{path}/edit", status=303, theme_id=one(Theme, name="传红色经典").id)
+    feng.fill_in(path, f"{path}/publication")
+    event = loaded(event.id)
+    assert (event.state, event.title, event.place_words) == (EventState.PUBLISHED, "迎春写春联", "祠堂")

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Sequence
 
 from sqlalchemy import Select, select
 
-from xiqiao.calendar.models import Event, EventState, Kind, Theme, Whose
+from xiqiao.calendar.models import ACTIVITY, Event, EventState, Kind, Theme, Whose
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import shortened
 from xiqiao.core.storage.statements import built_once
@@ -36,19 +36,25 @@ def usual_theme(of_kinds: Sequence[Kind], year: int, unit_id: int | None = None)
 
     The first choice is the theme of the latest published event of these kinds, with `unit_id` of that unit alone. The
     second is a theme whose name or explanation mentions a kind; for branch meetings, a mention of 党员大会 is enough.
+    A 群众性活动 has only the second choice. A theme that needs 教学内容 is never proposed.
     """
-    has_kind = Event.kinds.any(Kind.id.in_([kind.id for kind in of_kinds]))
-    used_themes = select(Theme).join(Event).where(has_kind, Event.state != EventState.DRAFT)
-    if unit_id is not None:
-        used_themes = used_themes.where(Event.unit_id == unit_id)
-    last_theme = db.session.scalar(used_themes.order_by(Event.id.desc()).limit(1))
-    if last_theme is not None and last_theme.is_active_in(year):
-        return last_theme
-    active = themes(year)
+    if all(kind.key != ACTIVITY for kind in of_kinds):
+        last_theme = _last_theme(of_kinds, unit_id)
+        if last_theme is not None and last_theme.is_active_in(year):
+            return last_theme
+    active = [theme for theme in themes(year) if not theme.needs_teaching]
     names = [kind.name for kind in of_kinds]
     if any(kind.whose is not Whose.ANYBODY for kind in of_kinds):
         names.append(kind_of("members_meeting").name)
     return next((theme for name in names for theme in active if name in f"{theme.name}{theme.explanation}"), None)
+
+
+def _last_theme(of_kinds: Sequence[Kind], unit_id: int | None) -> Theme | None:
+    has_kind = Event.kinds.any(Kind.id.in_([kind.id for kind in of_kinds]))
+    used_themes = select(Theme).join(Event).where(has_kind, Event.state != EventState.DRAFT, ~Theme.needs_teaching)
+    if unit_id is not None:
+        used_themes = used_themes.where(Event.unit_id == unit_id)
+    return db.session.scalar(used_themes.order_by(Event.id.desc()).limit(1))
 
 
 def kinds(*, with_former: bool = False) -> list[Kind]:
