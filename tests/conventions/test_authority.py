@@ -204,6 +204,7 @@ def test_only_the_listed_endpoints_are_public(app):
         "announcement_schedule.show",
         "announcement_schedule.event",
         "announcement_schedule.answer",
+        "announcement_schedule.answer_for",
         "announcement_schedule.remember",
         "announcement_poster.show_poster",
         "announcement_poster.photograph",

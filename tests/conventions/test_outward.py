@@ -23,6 +23,7 @@ OUTWARD = {
     "announcement_schedule.show": "一名党员的日程，地址里有个人卡的密码",
     "announcement_schedule.event": "其中一次活动",
     "announcement_schedule.answer": "本人回复、报名和退出",
+    "announcement_schedule.answer_for": "书记、文书用记住的个人卡代本支部党员回复，规则打开时",
     "announcement_schedule.remember": "这部手机记住或不再记住个人卡，只写 cookie",
     "announcement_poster.show_poster": "海报二维码打开的活动页，地址猜不到",
     "announcement_poster.photograph": "其中一张可以对外的照片",

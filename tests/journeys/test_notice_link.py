@@ -6,14 +6,15 @@ from sqlalchemy import select
 
 from tests.actions import cancel_event
 from tests.calendar.helpers import hush, publish_topic, published
-from tests.cast import account, member
+from tests.cast import account, member, unit
 from tests.days import soon
 from tests.journeys.gateway_phone import phone_behind_gateway
+from tests.members.people import enrol
 from tests.rulebook.rules import set_rule
-from xiqiao.accounts.cards.actions import issue_card
+from xiqiao.accounts.cards.actions import card_holders, issue_card
 from xiqiao.calendar.links import notice_url
 from xiqiao.calendar.models import Reply
-from xiqiao.calendar.settings import REPLIES_SHOWN
+from xiqiao.calendar.settings import REPLIES_BY_CLERK_CARD, REPLIES_SHOWN
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.members.models import Member
@@ -161,3 +162,42 @@ def test_clerk_sees_who_is_missing_and_copies_the_reminder_from_the_notice(phone
         text = phone.page.locator(".branch-list details p").inner_text()
     phone.step("reminder")
     assert ("李丽华" in text, "冯月好" in text, text.endswith(f"\n{link}")) == (True, False, True)
+
+
+def test_branch_of_twenty_with_six_users_of_the_link_gets_a_complete_list_on_the_clerks_phone(phone):
+    with phone.house.app.test_request_context():
+        set_rule(REPLIES_BY_CLERK_CARD, True)
+        for given_name in ["志强", "美琼", "伟雄", "彩霞", "振邦", "雪", "淑芬", "国华", "少芳", "锦添", "杏", "炳"]:
+            if len(card_holders(unit("东一"))) < 20:
+                enrol(f"陈{given_name}", short="东一")
+        names = [holder.name for holder in card_holders(unit("东一")) if holder.name != "冯月好"]
+        cards = {name: issue_card(member(name), by=account("lin"), at=now()).url for name in names[:5]}
+        db.session.commit()
+    link = share_phone(phone, "冯月好")
+    phone.open(link).press("参加")
+    phone.sees("未回复 19")
+    clerks_cookies = phone.context.cookies()
+    for name, url in cards.items():
+        phone.context.clear_cookies()
+        phone.open(url).press(f"我是{name}，记住我")
+        phone.sees(f"已记住{name}")
+        phone.open(link).press("参加")
+        phone.sees("✓ 已回复参加")
+    phone.context.clear_cookies()
+    phone.context.add_cookies(clerks_cookies)
+    phone.open(link).sees("未回复 14")
+    expect(phone.page.locator(".large")).to_have_count(1)
+
+    def enter(chosen, button, confirmation):
+        phone.page.locator("summary", has_text="代为回复").click()
+        for name in chosen:
+            phone.page.locator(".names label", has_text=name).click()
+        phone.step(button)
+        phone.press(button)
+        phone.sees(confirmation)
+
+    enter(names[5:9], "记为请假", "请假 4")
+    enter(names[8:9], "改回未回复", "请假 3")
+    enter(names[8:], "记为参加", "参加 17")
+    phone.sees("未回复 0")
+    phone.step("complete")

@@ -103,7 +103,7 @@ def _hold_party_day(browser: Browser, address: str, camera: Camera) -> None:
         party_day.click()
         camera.shoot("calendar-8", control(page, "复制通知"))
         event_url = page.url
-        control(page, "粘贴接龙").click()
+        page.get_by_role("link", name=re.compile("^(粘贴接龙|代为回复)$")).click()
         camera.shoot("calendar-9", control(page, "核对接龙"), control(page, "复制提醒到微信"))
         page.goto(f"{event_url}/text")
         notice_url = re.search(rf"{PUBLIC_URL}p/\w+", page.content())[0]

@@ -5,6 +5,8 @@ from urllib.parse import urlsplit
 from flask import Blueprint, Response, abort, current_app, request, url_for
 from flask_login import current_user
 
+from xiqiao.calendar.replies.branch_lists import are_replies_shown
+from xiqiao.calendar.replies.clerk_cards import may_clerk_cards_answer
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -58,8 +60,19 @@ def phones() -> Response:
         "network/phones.html",
         server_address=urlsplit(request.host_url).hostname if is_own_address else "",
         trial_url=outward_url("privacy.notice") if current_app.config["PUBLIC_URL"] else "",
+        public_contents=_public_contents(),
         today=today(),
     )
+
+
+def _public_contents() -> str:
+    """Return what the request says that the public server shows and takes, by the rules in force."""
+    pages = "凭二维码打开的本人日程、活动海报、日历订阅、群众反映和评委本人的评分表。"
+    if not are_replies_shown():
+        return f"{pages}不能登录，没有党员名册、会议记录和管理页面。"
+    lists = "活动结束以前，党员凭个人卡看得到本支部被通知党员的姓名名单，和各人参加、请假还是未回复，看不到请假原因。"
+    clerks = "支部的书记、文书凭个人卡，不用登录，可以代本支部党员回复参加或请假。" if may_clerk_cards_answer() else ""
+    return f"{pages}{lists}{clerks}不能登录，没有党员名册的其他内容、会议记录和管理页面。"
 
 
 class TownNameForm(Form):

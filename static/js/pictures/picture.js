@@ -103,14 +103,14 @@
     sheet.y += 28;
   }
 
-  function drawCode(sheet, rows) {
+  function drawCode(sheet, rows, label) {
     var dot = 3, side = rows.length * dot, top = sheet.y + 16;
     rows.forEach(function (row, y) {
       row.split('').forEach(function (bit, x) {
         if (bit === '1') sheet.fill(INK, LEFT + x * dot, top + y * dot, dot, dot);
       });
     });
-    sheet.put('长按识别，看详情', LEFT + side + 16, top + side / 2, { size: 17, colour: SOFT });
+    sheet.put(label, LEFT + side + 16, top + side / 2, { size: 17, colour: SOFT });
     sheet.y = top + side;
   }
 
@@ -137,7 +137,7 @@
       sheet.y += 10;
       sheet.fill(TINT, LEFT, top, RIGHT - LEFT, sheet.y - top);
     }
-    if (picture.code.length) drawCode(sheet, picture.code);
+    if (picture.code.length) drawCode(sheet, picture.code, picture.codeLabel);
   }
 
   function drawMonth(sheet, picture) {

@@ -1,63 +1,39 @@
 """Readers of a branch's 参加, 请假 and 未回复 on the page of a notice, on the intranet and on the public server."""
 
+import json
 import re
-from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 import time_machine
 
-from tests import engines
 from tests.actions import cancel_event
-from tests.calendar.answers import activity, answer, excuse
+from tests.calendar.answers import activity, answer, excuse, replies
 from tests.calendar.helpers import edit, invited, loaded, published, whole_days
 from tests.cast import account, member, unit
 from tests.days import ago, soon
 from tests.members.people import enrol, enter, transfer
 from tests.rulebook.rules import set_rule
-from xiqiao.accounts.cards.actions import issue_card
+from xiqiao.accounts.cards.actions import card_holders, issue_card, revoke_card, valid_cards
 from xiqiao.calendar.announcements.pictures import notice_picture
 from xiqiao.calendar.announcements.texts import event_text
-from xiqiao.calendar.models import Audience
+from xiqiao.calendar.models import Answer, Audience
 from xiqiao.calendar.planning.invitations import invitations_of, join
 from xiqiao.calendar.replies.branch_lists import are_replies_shown, has_branch_lists
 from xiqiao.calendar.settings import REPLIES_SHOWN
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.members.facts import FactKind
+from xiqiao.members.facts import FactKind, LeftOutClass, LeftOutScope
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.queries import last_row_id
 
-LINE = "本支部看得到您的回复"
+LINE = "本支部可能看得到您的回复"
 #: A member of each branch who is never a reader here, so that only a list can name them.
 WITNESSES = {"东一": "黄国权", "东二": "苏雪梅", "西一": "邓建业"}
 #: Later than the party days of the cast.
 FAR = 900
 
 on_both_servers = pytest.mark.parametrize("app", ["intranet", "public"], indirect=True)
-
-
-@pytest.fixture
-def app(request, app):
-    if getattr(request, "param", "") != "public":
-        yield app
-    else:
-        with engines.running(replace(engines.fresh("sqlite"), public=True)) as public_app:
-            yield public_app
-
-
-@pytest.fixture
-def phone_of(visitor):
-    """Return a function for a browser that remembers the cards of these members."""
-
-    def make(*names):
-        phone = visitor()
-        for name in names:
-            path = "/c/" + issue_card(member(name), by=account("lin"), at=now()).code
-            phone.fill_in(path, f"{path}/remembrance")
-        return phone
-
-    return make
 
 
 def switch(is_on, valid_from=None):
@@ -130,7 +106,9 @@ def test_list_has_no_reason_and_follows_a_tap_at_once(phone_of, app, monkeypatch
     assert ("参加 0 请假 1 黄国权 未回复" in page.words, "住院" in page, "李丽华" in page) == (True, False, False)
     part = phone.submit(page, page.document.forms[0]["action"], htmx=True, status=200)
     assert re.search('id="branch-lists" hx-swap-oob.*参加 1</strong> 罗耀祥', part.html, re.DOTALL)
-    names, url = re.search('id="reminder-1".*还没回复的，请点链接回复：(.*)\n(.*)</p>', part.html).groups()
+    names, url = re.search(
+        'id="reminder-1".*还没回复的，请点链接回复，或者告诉支部能不能来：(.*)\n(.*)</p>', part.html
+    ).groups()
     assert set(names.split("、")) & {"温家兴", "罗耀祥", "黄国权"} == {"温家兴"}
     assert url == f"https://dangjian.example/p/{event.uid}"
 
@@ -165,34 +143,100 @@ def test_list_stays_without_its_reminder_until_the_event_ends(phone_of):
     assert seen == [(True, True), (True, False), (False, False)]
 
 
-def test_reply_from_before_the_last_switching_on_hides_the_list_of_its_branch_alone(phone_of):
+def older_count(phone, event):
+    return sum(map(int, re.findall(r"另有 (\d+) 人早先已经回复", notice(phone, event).words)))
+
+
+def test_reply_from_before_the_rule_is_counted_without_name_and_its_author_is_not_reminded(phone_of):
+    event, phone, author = asking(), phone_of("李丽华"), phone_of("罗耀祥")
+    excuse(event, "罗耀祥")
+    switch(True)
+    page = notice(phone, event)
+    assert ("参加 0 请假 0 未回复" in page.words, "黄国权" in page, "罗耀祥" in page) == (True, True, False)
+    assert (older_count(phone, event), "已回复请假" in notice(author, event)) == (1, True)
+
+
+def test_reply_is_older_if_it_was_given_before_the_last_switching_on(phone_of):
     event, phone = asking("西樵镇"), phone_of("李丽华", "区文杰")
     answer(event, "罗耀祥")
     switch(True, ago(30))
-    assert branches_on(phone, event) == ["西一"], "an earlier first day does not reach back"
+    assert older_count(phone, event) == 1, "an earlier first day does not reach back"
     excuse(loaded(event.id), "罗耀祥")
     papers = {"source": "新的文件", "reason": "改依据", "drawn_from": last_row_id(REPLIES_SHOWN)}
     change_rule(REPLIES_SHOWN, True, today(), **papers, by=account("axi"), at=now())
-    assert branches_on(phone, event) == ["东一", "西一"], "a new source switches nothing"
+    assert older_count(phone, event) == 0, "a new source switches nothing"
     switch(False, ago(40))
-    assert branches_on(phone, event) == ["东一", "西一"], "this row is not in force"
+    assert (older_count(phone, event), branches_on(phone, event)) == (0, ["东一", "西一"]), "this row is not in force"
     switch(False)
     switch(True)
-    assert branches_on(phone, event) == ["西一"]
+    assert (older_count(phone, event), branches_on(phone, event)) == (1, ["东一", "西一"])
 
 
 def test_rule_with_a_later_first_day_counts_from_that_day(phone_of):
     switch(True, soon(2))
-    event, phone = asking("西樵镇"), phone_of("李丽华", "区文杰")
+    event, phone = asking(), phone_of("李丽华")
     answer(event, "罗耀祥")
     assert (are_replies_shown(), branches_on(phone, event)) == (False, [])
     with time_machine.travel(now() + timedelta(days=2)):
-        assert branches_on(phone, event) == ["西一"]
+        assert (older_count(phone, event), branches_on(phone, event)) == (1, ["东一"])
+
+
+def test_replies_of_people_who_are_not_expected_reach_the_clerk_without_changing_the_expected_count(phone_of, visitor):
+    switch(True)
+    enter(member("冼婉仪"), FactKind.HOSTED, ago(9).isoformat(), place=unit("东一"))
+    left_out = {"left_out_class": LeftOutClass.BEDRIDDEN, "left_out_scope": LeftOutScope.EVERY_MEETING}
+    enter(member("郭美玲"), FactKind.LEFT_OUT, ago(9).isoformat(), consent_on=ago(9), approval_on=ago(9), **left_out)
+    own, village, phone, feng = asking(), asking("樵东村"), phone_of("李丽华"), visitor("feng")
+    for event in (own, village):
+        path = f"/calendar/events/{event.id}"
+        expected = re.search(r"应到 \d+ 人", feng.open(path).words)[0]
+        assert "郭美玲" not in notice(phone, event)
+        answer(loaded(event.id), "冼婉仪")
+        answer(loaded(event.id), "郭美玲")
+        assert ("参加 1 郭美玲" in notice(phone, event).words, "冼婉仪" in notice(phone, event)) == (True, False)
+        assert (expected in feng.open(path).words, "参加 2，" in feng.open(path).words) == (True, True)
+        feng.fill_in(f"{path}/replies", chosen=[member("冼婉仪").id], act="excused")
+        words = feng.open(f"{path}/replies").words
+        assert ("冼婉仪 应到以外，请假" in words, "郭美玲 应到以外，参加" in words) == (True, True)
+
+
+def test_clerk_of_one_branch_reads_no_unexpected_reply_of_another(visitor):
+    enter(member("冼婉仪"), FactKind.HOSTED, ago(9).isoformat(), place=unit("东二"))
+    event = asking("樵东村")
+    excuse(event, "冼婉仪", "住院")
+    path = f"/calendar/events/{event.id}/replies"
+    assert ["冼婉仪" in visitor(login).open(path) for login in ("wen", "feng")] == [True, False]
+
+
+def test_list_and_reminders_tell_namesakes_apart_without_their_birth(phone_of, visitor):
+    switch(True)
+    older = enrol("陈志强", short="东一", birth="1960-01-01")
+    enrol("陈志强", short="东一", birth="1985-01-01")
+    event, feng = asking(), visitor("feng")
+    path = f"/calendar/events/{event.id}/replies"
+    feng.fill_in(path, chosen=[older.id], act="attend")
+    page = notice(phone_of("李丽华"), event)
+    assert ("参加 1 陈志强（年长）" in page.words, "1985" in page.words) == (True, False)
+    for words in (page.words, feng.open(path).words):
+        assert re.findall("陈志强（..）", words.partition("还没回复的")[2])[0] == "陈志强（年轻）"
+
+
+def test_leave_on_a_page_that_was_opened_earlier_keeps_the_reason_that_the_clerk_has_entered(phone_of, visitor):
+    switch(True)
+    event, phone, key = asking(), phone_of("李丽华"), member("李丽华").id
+    page = notice(phone, event)
+    visitor("feng").fill_in(f"/calendar/events/{event.id}/replies", chosen=[key], act="excused", reason="住院")
+    action = page.document.forms[0]["action"]
+    phone.submit(page, action, status=303, answer="excused")
+    assert replies(event) == {key: (Answer.EXCUSED, "住院")}
+    words = phone.open(action.removesuffix("/reply")).words
+    assert words.index("保存原因") < words.index(LINE), "the warning does not stand above the reason"
+    phone.submit(page, action, status=303, answer="excused", reason="")
+    assert replies(event) == {key: (Answer.EXCUSED, "")}
 
 
 def test_every_page_with_reply_buttons_says_that_the_branch_reads_the_reply(phone_of, visitor):
     event, closed = asking(day=soon(1)), asking(**invited("何炳坤"))
-    answer(event, "罗耀祥")  # so that it will have no list
     phone, hebo = phone_of("何炳坤"), visitor("hebo")
     card = re.search(r'/c/\d+(?=")', notice(phone, event).html)[0]
     pages = [(phone, path) for path in (f"/p/{event.uid}", card, f"{card}/events/{event.id}")]
@@ -204,20 +248,56 @@ def test_every_page_with_reply_buttons_says_that_the_branch_reads_the_reply(phon
     assert "看得到谁参加" in phone.open("/privacy")
 
 
-def test_notice_drops_its_chain_only_if_it_has_a_link_and_a_list(visitor):
-    def has_chain(event, url="https://dangjian.example/p/1"):
-        return ["接龙" in text for text in (event_text(event, url), str(notice_picture(event, url)))]
+def give_cards(short):
+    for holder in card_holders(unit(short)):
+        issue_card(holder, by=account("lin"), at=now())
 
-    early, event = asking(), asking()
-    answer(early, "罗耀祥")
-    assert has_chain(event) == [True, True]
+
+def test_notice_drops_its_chain_only_if_it_has_a_link_and_a_list_and_most_of_every_branch_have_cards(context):
+    def has_chain(event, url="https://dangjian.example/p/1"):
+        event = loaded(event.id)
+        in_text, in_picture = ("接龙" in text for text in (event_text(event, url), str(notice_picture(event, url))))
+        assert in_text == in_picture
+        return in_text
+
+    event, village, group = asking(), asking("樵东村"), asking(audience=["第一小组"])
+    if len(card_holders(unit("东一"))) % 2:
+        enrol("陈志强", short="东一")
+    give_cards("东一")
+    assert has_chain(event), "the rule is off"
     switch(True)
-    early, event = loaded(early.id), loaded(event.id)
-    assert (has_chain(event), has_chain(event, ""), has_chain(early)) == ([False, False], [True, True], [True, True])
-    assert "粘贴接龙" in visitor("feng").open(f"/calendar/events/{event.id}/replies")
-    event = loaded(event.id)
-    event.unit.is_functional = True
-    assert has_chain(event) == [True, True]
+    assert [*map(has_chain, (event, group, village)), has_chain(event, "")] == [False, False, True, True]
+    give_cards("东二")
+    assert not has_chain(village)
+    cards = list(valid_cards([holder.id for holder in card_holders(unit("东一"))]).values())
+    for card in cards[len(cards) // 2 + 1 :]:
+        revoke_card(card, "丢了", by=account("lin"), at=now())
+    assert not has_chain(event), "one more than half"
+    revoke_card(cards[0], "丢了", by=account("lin"), at=now())
+    assert has_chain(event), "half"
+    give_cards("东一")
+    unit("东一").is_functional = True
+    assert has_chain(event)
+
+
+def test_clerk_can_choose_the_notice_with_a_chain(visitor, app, monkeypatch):
+    monkeypatch.setitem(app.config, "PUBLIC_URL", "https://dangjian.example/")
+    switch(True)
+    feng, path = visitor("feng"), f"/calendar/events/{asking().id}"
+    assert [text in feng.open(path) for text in ("#接龙", "粘贴接龙", "带接龙的通知")] == [True, True, False]
+    give_cards("东一")
+    assert [text in feng.open(path) for text in ("#接龙", "粘贴接龙", "代为回复")] == [False, False, True]
+    for page in (feng.open(path), feng.open(f"{path}/text")):
+        assert ("#接龙" in page, f"{path}/text?chain=y" in page) == (False, True)
+    page = feng.open(f"{path}/text?chain=y")
+    [picture] = (
+        json.loads(button["data-picture"]) for button in page.document.all("button") if "data-picture" in button
+    )
+    assert ("#接龙" in page, picture["requests"][-1][:2], picture["codeLabel"]) == (
+        True,
+        "接龙",
+        "长按识别：回复和详情",
+    )
 
 
 @pytest.mark.both_engines

@@ -10,6 +10,7 @@ from xiqiao.calendar.announcements.texts import (
     MonthEntry,
     holders_text,
     is_chain,
+    link_label,
     notice_facts,
     notice_heading,
     public_news_text,
@@ -24,17 +25,19 @@ from xiqiao.core.clock import now
 TITLE_MARKS = {EventState.CANCELLED: "【已取消】", EventState.MOVED: "【改期】"}
 
 
-def notice_picture(event: Event, url: str) -> dict[str, Any]:
+def notice_picture(event: Event, url: str, *, with_chain: bool | None = None) -> dict[str, Any]:
     """Return the picture of a notice. Its code is the `url` of the text, as rows of 0 and 1.
 
     A picture is forwarded and cannot be edited, so it has neither a former place nor the reason for a change.
+    `with_chain` is that of `event_text`.
     """
     facts = dict(notice_facts(event))
     del facts["时间"]
     facts.pop("原因", None)
     if "变更" in facts:
         facts["变更"] = f"{public_news_text(event, recent_corrections(event, now()))}，以本通知为准。"
-    requests = [facts.pop("有关要求", ""), f"接龙：{CHAIN_PROMPT}" if is_chain(event, url) else ""]
+    has_chain = is_chain(event, url) if with_chain is None else with_chain
+    requests = [facts.pop("有关要求", ""), f"接龙：{CHAIN_PROMPT}" if has_chain else ""]
     contact = facts.pop("联系人", "")
     is_open = event.has_open_day
     heading = notice_heading(event)
@@ -52,6 +55,7 @@ def notice_picture(event: Event, url: str) -> dict[str, Any]:
         "requests": list(filter(None, requests)),
         "contact": f"联系人 {contact}" if contact else "",
         "code": ["".join(map(str, row)) for row in segno.make(url, micro=False).matrix] if url else [],
+        "codeLabel": f"长按识别：{link_label(event)}",
     }
 
 

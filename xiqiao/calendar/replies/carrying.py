@@ -30,6 +30,7 @@ def carry_answers(source: Event, target: Event, member_ids: Collection[int] | No
                     reason=reply.reason,
                     at=reply.at,
                     by_name=reply.by_name,
+                    clerk_id=reply.clerk_id,
                     starts_at=reply.starts_at,
                     ends_at=reply.ends_at,
                 )

@@ -8,8 +8,8 @@ from typing import Any
 from sqlalchemy import Select, bindparam, select
 
 from xiqiao.calendar.joint_days import events_apart_from
-from xiqiao.calendar.models import Audience, Event, EventState, Reply, SignUp, SignUpState
-from xiqiao.calendar.replies.actions import may_answer, refuse_late
+from xiqiao.calendar.models import Answer, Audience, Event, EventState, Reply, SignUp, SignUpState
+from xiqiao.calendar.replies.actions import is_clerk_entry, may_answer, refuse_late
 from xiqiao.calendar.replies.sign_ups import queue_length, refuse_withdrawal, waiting_list
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import refusal_of
@@ -42,6 +42,13 @@ class OwnReply:
     why_not: str
     #: People that a new sign-up would wait behind. None if a place is free, and always in `own_replies`.
     queue_length: int | None = None
+    #: Sentence that names the clerk whose card entered the reply; else empty.
+    clerk_note: str = ""
+
+    @property
+    def confirmed_answer(self) -> Answer | None:
+        """Return the answer that replaces its button. A clerk's entry leaves both, so that it can be repeated."""
+        return self.row.answer if isinstance(self.row, Reply) and not self.clerk_note else None
 
 
 def own_reply(event: Event, member: Member | None, at: datetime) -> OwnReply | None:
@@ -93,6 +100,10 @@ def _own_reply(event: Event, row: Reply | SignUp | None, at: datetime) -> OwnRep
     if row is not None and not event.is_answered_by(row):  # the event was moved, and the answer is obsolete
         why_not = refusal_of(refuse_late, event, at)
         return OwnReply(is_sign_up, row=None, text="" if why_not else _asked_again_text(row), why_not=why_not)
+    if isinstance(row, Reply) and is_clerk_entry(event, row):
+        why_not = refusal_of(lambda: refuse_late(event, at, is_on_behalf=True))
+        note = f"{row.by_name}代您回复了{row.answer.label}。"
+        return OwnReply(is_sign_up, row=row, text="", why_not=why_not, clerk_note=note)
     why_not = refusal_of(refuse_withdrawal if _is_signed_up(row) else refuse_late, event, at)
     text = sign_up_text(event, row, at) if isinstance(row, SignUp) else ""
     return OwnReply(is_sign_up, row=row, text=text, why_not=why_not)

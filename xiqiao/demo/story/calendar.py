@@ -17,7 +17,7 @@ from xiqiao.calendar.photographs.actions import add_photographs
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.replies.actions import reply
 from xiqiao.calendar.replies.sign_ups import sign_up
-from xiqiao.calendar.settings import REPLIES_SHOWN
+from xiqiao.calendar.settings import REPLIES_BY_CLERK_CARD, REPLIES_SHOWN
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
 from xiqiao.demo.calendar import CalendarMaker
@@ -49,17 +49,18 @@ def make_calendar(people: dict[str, Account], at: datetime) -> None:
 
 
 def _show_replies(maker: CalendarMaker) -> None:
-    """Switch the lists on the pages of notices on, before anybody replies."""
-    change_rule(
-        REPLIES_SHOWN,
-        True,
-        maker.today,
-        source="党建办的决定",
-        reason="用通知的链接代替群接龙",
-        drawn_from=last_row_id(REPLIES_SHOWN),
-        by=maker.office,
-        at=maker.at,
-    )
+    """Switch on the lists on the pages of notices, and the clerk's entries there, before anybody replies."""
+    for definition in (REPLIES_SHOWN, REPLIES_BY_CLERK_CARD):
+        change_rule(
+            definition,
+            True,
+            maker.today,
+            source="党建办的决定",
+            reason="用通知的链接代替群接龙",
+            drawn_from=last_row_id(definition),
+            by=maker.office,
+            at=maker.at,
+        )
 
 
 def events_of(unit: Unit, title: str) -> list[Event]:

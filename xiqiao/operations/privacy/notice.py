@@ -8,7 +8,7 @@ from typing import NamedTuple
 from sqlalchemy import select
 
 from xiqiao.accounts.local_accounts import is_left_to_office
-from xiqiao.calendar.settings import REPLIES_SHOWN
+from xiqiao.calendar.settings import REPLIES_BY_CLERK_CARD, REPLIES_SHOWN
 from xiqiao.core.db import db
 from xiqiao.imports.settings import KEPT_DAYS
 from xiqiao.operations.privacy.settings import FORGETTING, MONTHS_KEPT
@@ -91,12 +91,22 @@ def _kinds_of_villagers() -> list[DataKind]:
     ]
 
 
-def _kinds_of_members() -> list[DataKind]:
-    branch_readers = (
-        "。活动结束以前，本支部被通知的党员在记住了个人卡的手机上（含外网）看得到谁参加、请假、未回复，看不到原因"
-        if in_force(REPLIES_SHOWN)
-        else ""
+def _branch_readers() -> str:
+    """Return who else reads and enters replies by the rules in force, as sentences to append."""
+    if not in_force(REPLIES_SHOWN):
+        return ""
+    readers = (
+        "。活动结束以前，本支部被通知的党员在记住了个人卡的手机上（含外网）看得到谁参加、请假、未回复，"
+        "即本支部的姓名名单（同名的注明长幼），看不到原因"
     )
+    clerks = (
+        "。活动开始以前，本支部的书记、文书（和拿着其手机或个人卡的人）可以在这个名单上代为回复参加或请假，"
+        "不能改本人的回复，不能看、不能写原因；本人看得到是谁代的，可以改"
+    )
+    return readers + (clerks if in_force(REPLIES_BY_CLERK_CARD) else "")
+
+
+def _kinds_of_members() -> list[DataKind]:
     return [
         DataKind(
             "党员名册：姓名、性别、出生年月、手机、备注、入党和转正日期、组织关系",
@@ -122,7 +132,7 @@ def _kinds_of_members() -> list[DataKind]:
         DataKind(
             "活动的回复、请假原因、报名和到场",
             "组织活动",
-            "本人和拿着个人卡的人；党建办；承办、参加单位的单位干部。请假会带入会议记录" + branch_readers,
+            "本人和拿着个人卡的人；党建办；承办、参加单位的单位干部。请假会带入会议记录" + _branch_readers(),
             FOR_EVER,
         ),
         DataKind(
