@@ -67,3 +67,9 @@ def test_signatures_of_an_own_text_stay_with_all_its_small_print():
     text, grid = paragraph("散会"), blocks.Grid([(Cell(((Run("格"),),)),)])
     assert Paper("", [grid, text, *ending], is_own_text=True).free_and_kept_blocks == ([grid], [text, *ending])
     assert Paper("", [text, grid, *ending], is_own_text=True).free_and_kept_blocks == ([text, grid], ending)
+
+
+def test_signatures_do_not_take_a_tall_last_row_to_the_next_page():
+    rows = [("名", "字" * 700), ("名", "短")]
+    papers = (Paper("", [Facts(pairs), blocks.Signatures("甲")]) for pairs in (rows, rows[::-1]))
+    assert [paper.has_loose_ending for paper in papers] == [False, True]
