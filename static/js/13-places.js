@@ -20,13 +20,20 @@
   const alikeIn = (root, address, hasFields) => controlsIn(root, address)
     .filter((control) => (fieldsOf(control).length > 0) === hasFields);
 
+  /* Return the element that a `closest` target names, or else the nearest one with an id, or else the control itself. */
+  const partAround = (control) => {
+    const [, selector = '.dialog, [id]:not(main)'] = /^closest (.+)/.exec(control.getAttribute('hx-target')) || [];
+    return control.parentElement.closest(selector) || control;
+  };
+
   const describe = (control) => {
     const ids = [];
     for (let part = control.closest('[id]'); part; part = part.parentElement.closest('[id]')) ids.push(idOf(part));
     const address = addressOf(control);
     const hasFields = fieldsOf(control).length > 0;
     const isOnlyOne = hasFields && alikeIn(control.closest('[id]') || document.body, address, true).length === 1;
-    return { ids, address, hasFields, isOnlyOne, label: labelOf(control) };
+    const isInList = partAround(control).contains(control.closest('li, tr'));
+    return { ids, address, hasFields, isOnlyOne, isInList, label: labelOf(control) };
   };
 
   /* The only form of its kind is found even if its hidden values, such as a version, have changed. */
@@ -34,12 +41,6 @@
     const root = ids.length ? document.getElementById(ids[0]) : document.body;
     const alike = root ? alikeIn(root, address, hasFields) : [];
     return (isOnlyOne && alike.length === 1 ? alike[0] : alike.find((control) => labelOf(control) === label)) || null;
-  };
-
-  /* Return the element that a `closest` target names, or else the nearest one with an id, or else the control itself. */
-  const partAround = (control) => {
-    const [, selector = '.dialog, [id]:not(main)'] = /^closest (.+)/.exec(control.getAttribute('hx-target')) || [];
-    return control.parentElement.closest(selector) || control;
   };
 
   const placeOf = (description) => {

@@ -49,10 +49,9 @@
     const end = (event) => {
       if (event && event.detail.xhr !== press.xhr) return;
       ['htmx:afterRequest', 'htmx:onLoadError'].forEach((name) => source.removeEventListener(name, end));
-      if (source !== press.control && source.hidden) source.remove();
       sending = null;
       finish(press, press.xhr);
-      resolve();
+      resolve(source);
     };
     ['htmx:afterRequest', 'htmx:onLoadError'].forEach((name) => source.addEventListener(name, end));
     sending = Object.assign(press, { source, path });
@@ -60,7 +59,7 @@
     if (source === press.control) issueRequest();
     else window.htmx.ajax(verb, path, { source, event: press.event }).catch(() => {});
     if (!press.xhr) end();
-  });
+  }).then((source) => source.hidden && source !== press.control && source.remove());
 
   /* A search or filter, of which only the last request counts (hx-sync="…:replace"), takes no turn. */
   document.addEventListener('htmx:confirm', (event) => {
@@ -68,7 +67,8 @@
     if (!triggeringEvent || !/^(click|submit)$/.test(triggeringEvent.type) || elt.closest('[hx-sync$=":replace"]')) return;
     if (sending && sending.event === triggeringEvent) return;
     event.preventDefault();
-    const button = triggeringEvent.submitter || elt.querySelector('[type=submit]:focus') || elt.querySelector('button.button, button.offer');
+    const button = [triggeringEvent.submitter, elt.querySelector('[type=submit]:focus'), ...elt.querySelectorAll('[type=submit]')]
+      .find((candidate) => candidate && candidate.matches('.button, .offer'));
     const press = Object.assign(pressOf(elt, button, verb !== 'get'), {
       event: triggeringEvent, values: window.htmx.values(elt, verb), shown: xiqiao.typing.valuesOf(elt),
     });
@@ -117,14 +117,14 @@
     const { location } = window;
     const isSamePath = url.pathname === location.pathname;
     const onlyScrolls = !isRefresh && url.hash && isSamePath && url.search === location.search;
-    if (!onlyScrolls) xiqiao.leave(press.control, { isSamePath });
+    if (!onlyScrolls) xiqiao.leave(press.control, { isSamePath, form: controlOf(press) });
     location.href = url.href;
     if (isRefresh && url.hash) location.reload();
   };
 
   const showWaiting = () => {
     const controls = xiqiao.isLeaving() ? Array.from(document.querySelectorAll('form[hx-post]')) :
-      [...turns.presses(), ...(redirect ? [redirect.press] : [])].map(controlOf).filter(Boolean);
+      [...turns.presses(), ...(redirect ? [redirect.press] : [])].filter((press) => !press.isReleased).map(controlOf).filter(Boolean);
     [...document.querySelectorAll('[data-pending]'), ...controls].forEach((control) => {
       const isPending = controls.includes(control);
       control.toggleAttribute('data-pending', isPending);
@@ -147,7 +147,10 @@
   document.addEventListener('xiqiao:turn', update);
   document.addEventListener('htmx:afterSettle', showWaiting);
   document.addEventListener('xiqiao:leaving', () => {
-    if (xiqiao.isLeaving()) cancel(turns.waitingPresses());
+    if (xiqiao.isLeaving()) {
+      cancel(turns.waitingPresses().filter((press) => press.isWrite));
+      turns.cancel(turns.waitingPresses());
+    }
     update();
   });
 
@@ -174,6 +177,11 @@
   xiqiao.presses = {
     of: pressOf,
     controlOf,
+    /* Let the control of a press that has its turn take a click again. */
+    release: (press) => {
+      press.isReleased = true;
+      showWaiting();
+    },
     cancelWaiting: () => cancel(turns.waitingPresses()),
     /* Return the press whose request this is, or null. */
     sentBy: (xhr) => (sending && sending.xhr === xhr ? sending : null),

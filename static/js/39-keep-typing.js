@@ -9,6 +9,8 @@
   const accepted = new WeakMap();
   /* The form and values of each autosave. */
   const autosaves = new WeakMap();
+  /* The forms that the user has edited since their last press. A fragment that loads meanwhile also changes values. */
+  const edited = new WeakSet();
   let unsaved = [];
   let focused = null;
   let opened = null;
@@ -53,7 +55,8 @@
     const where = places.describe(form);
     const hidden = Array.from(form.querySelectorAll('[name=form_key], [type=hidden][name$=version]'), ({ name, value }) => [name, value]);
     const isAnswered = Boolean(sender.where) && sender.where.ids[0] === where.ids[0] && where.ids[0] !== 'main';
-    return { where, fields, isAnswered, hidden: isSender ? [] : hidden };
+    const isSent = (isSender || form === sender.redirected) && edited.has(form) && !form.matches('[data-behaviour~="saves-itself"]');
+    return { where, fields, isAnswered, isSent, hidden: isSender ? [] : hidden };
   };
 
   const allChanges = (sender) => Array.from(document.querySelectorAll('#main form[method=post]'))
@@ -75,6 +78,7 @@
       if (value !== before && value !== valueOf(field)) {
         hasConflict = hasConflict || (!isTick(field) && before !== valueOf(field));
         field[isTick(field) ? 'checked' : 'value'] = value;
+        edited.add(form);
       }
       if (hasFocus || !isAnswered) unfold(field);
       if (!hasFocus) return;
@@ -85,6 +89,12 @@
     (hasConflict ? hidden : []).forEach(([name, value]) => {
       if (form.elements[name]) form.elements[name].value = value;
     });
+  };
+
+  /* The page now reports that this form is saved, which is not true of the changes after its press. */
+  const warnIfLate = (changes, isKept) => {
+    const texts = changes.fields.filter(({ value, before }) => value !== before && typeof value === 'string').map(({ value }) => value);
+    if (changes.isSent && isChanged(changes)) xiqiao.notes.addLate(changes.where, isKept ? '' : texts.join('、').slice(-100));
   };
 
   /* A form that a link has opened, such as that of a vote, returns to its empty place. */
@@ -106,6 +116,9 @@
     focused.focus({ preventScroll: true });
   };
 
+  document.addEventListener('input', ({ target }) => target.form && edited.add(target.form), true);
+  document.addEventListener('submit', ({ target }) => edited.delete(target), true);
+
   document.addEventListener('htmx:beforeSend', ({ detail: { xhr, requestConfig: { elt, verb } } }) => {
     if (verb === 'post' && elt.matches('form')) autosaves.set(xhr, { form: elt, values: valuesOf(elt) });
   });
@@ -125,26 +138,36 @@
     unsaved = detail.shouldSwap ? allChanges(sender).map((entry) => ({ ...entry, mayReturn: mayReturn(entry.form) })) : [];
   });
 
-  document.addEventListener('htmx:afterSwap', () => {
+  document.addEventListener('htmx:afterSwap', ({ detail }) => {
     if (opened && !document.body.contains(opened)) reopen(opened);
-    opened = null;
     unsaved.splice(0).filter(({ form }) => !document.body.contains(form)).forEach(({ form, changes, mayReturn }) => {
       const fresh = places.find(changes.where);
       if (fresh) restore(fresh, changes);
       else if (mayReturn) putBack(form, changes);
+      if (detail.xhr.status < 400) warnIfLate(changes, Boolean(fresh));
     });
   });
 
+  /* Another script may have cancelled the swap. */
+  document.addEventListener('htmx:afterRequest', () => {
+    unsaved = [];
+    opened = null;
+  });
+
   window.addEventListener('pagehide', () => {
-    const changes = (xiqiao.redirection() || {}).isSamePath ? allChanges({}).map((entry) => entry.changes).filter(isChanged) : [];
+    const redirection = xiqiao.redirection();
+    const changes = (redirection ? allChanges({ redirected: redirection.form }) : []).map((entry) => entry.changes)
+      .filter((entry) => isChanged(entry) && (redirection.isSamePath || entry.isSent));
     if (changes.length) tabStore.write('typing', { path: window.location.pathname, account: xiqiao.account(), changes });
   });
 
   /* This runs before the behaviours start, so that they find the restored values. */
   const left = tabStore.take('typing');
-  if (left && left.path === window.location.pathname && left.account === xiqiao.account()) {
-    left.changes.filter(({ where }) => places.find(where)).forEach((changes) => restore(places.find(changes.where), changes));
-  }
+  (left && left.account === xiqiao.account() ? left.changes : []).forEach((changes) => {
+    const form = left.path === window.location.pathname && places.find(changes.where);
+    if (form) restore(form, changes);
+    warnIfLate(changes, Boolean(form));
+  });
 
   xiqiao.typing = {
     valuesOf,

@@ -148,7 +148,7 @@
         if (!button && document.querySelector('#missing a')) lacks();
         else if (!button) xiqiao.notes.add(press, 'unsent');
         else if (mayGoOn) {
-          (button.form || button).removeAttribute('data-pending');
+          xiqiao.presses.release(press);
           goOn(button, event);
         }
       });

@@ -63,6 +63,29 @@ def test_forms_wait_while_a_redirect_loads_and_keep_what_is_typed(walker, house)
     assert_same_as_reload(gu)
 
 
+def test_correction_after_a_press_is_quoted_when_its_form_is_gone(walker, house):
+    gu = opened(walker, house, places.shared_marks)
+    form = gu.page.locator("section.item form").first
+    form.locator("[data-entry]").fill("20")
+    form.get_by_label("另一位采集人").fill("麦小苗")
+    with house.silent():
+        form.get_by_role("button", name="保存").click()
+        form.locator("[data-entry]").fill("25")
+    expect(gu.page.locator("section.item .press-note")).to_contain_text("（25）没有存上")
+
+
+def test_upload_and_a_press_take_turns(walker, house):
+    feng = opened(walker, house, places.attachments)
+    with house.late("/files") as is_stored:
+        feng.page.locator("#file").set_input_files(
+            {"name": "丁.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.4"}
+        )
+        assert is_stored.wait(20)
+        tap(feng, "button:has-text('删除：甲')")
+    feng.sees("已删除 甲")
+    expect(feng.page.locator("#papers li")).to_contain_text(["乙", "丙", "丁"])
+
+
 def test_ticks_after_a_press_outlast_its_redirect(walker, house):
     feng = opened(walker, house, places.clerks_list)
     for name in ("李丽华", "潘秀珍"):
@@ -75,6 +98,8 @@ def test_ticks_after_a_press_outlast_its_redirect(walker, house):
         feng.waits_for(feng.page.locator(f".names label:has-text('{name}'):has-text('参加')"))
     expect(feng.page.locator(".names :checked + label")).to_contain_text(["何炳坤"])
     feng.sees("已选 1 项")
+    feng.sees("后来的改动没有保存")
+    feng.step("late")
     tap(feng, "[value=excused]")
     feng.waits_for(feng.page.locator(".names label:has-text('何炳坤'):has-text('请假')"))
 
