@@ -9,6 +9,7 @@ from tests.calendar.helpers import hush, publish_topic, published
 from tests.cast import account, member, unit
 from tests.days import soon
 from tests.journeys.gateway_phone import phone_behind_gateway
+from tests.journeys.quick_taps import assert_same_as_reload
 from tests.members.people import enrol
 from tests.rulebook.rules import set_rule
 from xiqiao.accounts.cards.actions import card_holders, issue_card
@@ -116,6 +117,16 @@ def test_double_taps_on_a_shared_phone_change_only_the_answer_that_they_aim_at(p
     tap_twice(phone, phone.page.get_by_role("button", name="改为参加"), 700)
     phone.sees("已回复参加")
     assert stored_answers(phone) == ["李丽华参加", "罗耀祥参加"]
+
+
+@pytest.mark.parametrize("phone", [True], indirect=True, ids=["scripts"])
+def test_quick_taps_of_two_members_are_stored_in_their_order(phone):
+    phone.open(share_phone(phone, "罗耀祥", "李丽华"))
+    with phone.house.silent():
+        for name, label in (("罗耀祥", "参加"), ("李丽华", "请假"), ("罗耀祥", "请假"), ("李丽华", "参加")):
+            phone.page.get_by_role("region", name=name).get_by_role("button", name=label).tap()
+    assert_same_as_reload(phone)
+    assert stored_answers(phone) == ["李丽华参加", "罗耀祥请假"]
 
 
 def test_answer_at_the_lower_edge_of_the_screen_does_not_scroll_the_page(phone):
