@@ -53,7 +53,7 @@ def test_every_workbook_is_legible_on_a4(visitor, in_db):
     answers = {address: office.get(address) for address in addresses}
     books = {address: answer.data for address, answer in answers.items() if answer.status_code == 200}
     assert len(books) > 30
-    for columns in (18, 22, 28):  # score tables are as wide as the office makes them
+    for columns in (18, 28, 44):  # score tables are as wide as the office makes them
         heads = ["站点", *["党群服务阵地建设规范"] * columns]
         books[columns] = write_workbook([Sheet("表", heads, [["樵东村党群服务中心", *[9.55] * columns]])])
     illegible = [

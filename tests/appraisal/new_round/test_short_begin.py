@@ -59,6 +59,24 @@ def test_new_round_cannot_begin_until_stations_and_enough_judges_are_selected(li
         assert (sorted(judge.letter for judge in loaded(1).judges), count_of(RubricDraft)) == (["A", "B", "C"], 0)
 
 
+def test_guests_may_fill_all_seats_and_the_page_says_when_they_do(lin, in_db, ticks):
+    place = table_sent(lin)
+    guests = {f"guest_{row}": f"评委{chr(ord('一') + row)}" for row in range(26)}
+    page = lin.open(place)
+    assert ("添加评委" in page, "评委最多 26 名" in page) == (True, False)
+    full = lin.post(place, status=200, **page.form(place)["fields"] | guests | {"act": "add"})
+    assert ("添加评委" in full, "评委最多 26 名" in full) == (False, True)
+    assert "评委有 29 名，最多 26 名" in lin.submit(full, place, status=422, **ticks)
+    lin.submit(full, place, status=303, places=ticks["places"], judges=None)
+    assert in_db(lambda: len(loaded(1).judges)) == 26
+
+
+def test_page_has_the_stations_before_the_rules_and_says_how_paper_is_typed(lin):
+    page = lin.open(table_sent(lin))
+    assert re.search("站点 全选 .*评定办法 .*纸质评分表由两个人各录一遍。.*并列 .*开始评分", page.words)
+    assert "appraisal.one_typist" in page.html
+
+
 def test_new_round_form_asks_about_unclear_criteria_and_a_total_below_100(lin, in_db, ticks):
     unclear = [2, "卫生", "安全卫生", "环境整洁", 20], [3, "卫生", "满意度", "随机访问5名群众。", 50]
     place = table_sent(lin, *TABLE[:3], *unclear)

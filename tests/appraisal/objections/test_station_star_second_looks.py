@@ -70,6 +70,16 @@ def test_dismissing_an_objection_restores_sheets_unless_another_objection_needs_
     assert submitted_after_dismissing(upheld(1)) == 5, "the earlier one has had its second look"
 
 
+def test_reasons_for_lost_points_are_shown_only_from_three_judges_on(context):
+    announced()
+    upheld(1)
+    for login in JUDGES:
+        marked_again(login, "25", "缺签到表")
+    recomputed()
+    results = valid_set(loaded(1))
+    assert [len(reasons_of(results, 1, letters)) for letters in (["A", "B", "C"], ["A", "B"])] == [1, 0]
+
+
 def test_judges_can_change_only_the_disputed_indicator_during_a_second_look(visitor, notice_up, in_db):
     def look_again():
         upheld(1)
@@ -78,12 +88,11 @@ def test_judges_can_change_only_the_disputed_indicator_during_a_second_look(visi
         for login in JUDGES:
             marked_again(login, "30", "签到表补来了")
         recomputed()
-        results = valid_set(loaded(1))
-        assert [len(reasons_of(results, 1, letters)) for letters in (["A", "B", "C"], ["A", "B"])] == [1, 0]
 
     in_db(lambda: recompute(closed({"东一": ["20"] * 5}, title="另一轮")[0], "核对", **office()))
     in_db(look_again)
     page = visitor("feng").open(STAR)
+    assert "签到表补来了" not in page, "a text beside full marks may be the reason of a withdrawn deduction"
     assert "第 3 项从 22 分改为 30 分。现在得分 98.50，星级待定。" in page
     assert "★★★★ 四星 98.50 分" in page.words, "still the published star"
     assert "四舍五入到两位小数：98.50" in page, "the computation below is the same one"

@@ -6,6 +6,7 @@ from tests.appraisal.papers import FULL, fields, paper_of
 from tests.appraisal.rounds.helpers import loaded, loaded_station, office, refused, scoring
 from tests.log import log_entries
 from tests.rulebook.rules import set_rule
+from tests.visitor import links_on
 from xiqiao.appraisal.settings import ONE_TYPIST
 from xiqiao.appraisal.sheets.papers import score_sheet_paper
 from xiqiao.appraisal.sheets.submissions import reopen_sheet
@@ -67,12 +68,29 @@ def test_differing_or_missing_total_leaves_the_sheet_to_two_typists(path, visito
 
 def test_refused_form_neither_uses_the_try_nor_tells_the_total(path, visitor, in_db):
     zhou = visitor("zhou")
-    for slip in ({"total": "八十"}, {"total": "80", "m1-reason": ""}):
+    for slip in ({"total": "八十"}, {"total": "817"}, {"total": "80", "m1-reason": ""}):
         page = zhou.fill_in(path, status=422, **FORM | slip)
         assert page.form(path)["fields"]["total"] == slip["total"]
         assert "81.7" not in page
     zhou.fill_in(path, **FORM, total="81.7")
     assert in_db(lambda: paper().is_submitted)
+
+
+def test_refused_paper_can_be_laid_aside_for_an_empty_form(visitor, in_db):
+    in_db(lambda: scoring("东一", "东二"))
+    path = f"/paper-sheets/{in_db(lambda: paper().code)}"
+    zhou = visitor("zhou")
+    assert "先放一边" not in zhou.open(path)
+    (address,) = set(links_on(zhou.fill_in(path, status=422, **FORM | fields({"1": "25"})), "/paper-sheets/"))
+    following = zhou.open(address)
+    assert ("东二服务站" in following, "门牌缺失" in following.html) == (True, False)
+    assert in_db(lambda: paper().all_copies) == []
+
+
+def test_second_typist_is_asked_to_compare_the_judges_total(path, visitor):
+    visitor("zhou").fill_in(path, **FORM, total="82.7")
+    lin = visitor("lin")
+    assert "您录的合计 81.7 分，满分 90。请对一下纸上的合计" in lin.open(lin.fill_in(path, **FORM).location)
 
 
 def test_round_that_began_without_the_rule_keeps_two_typists(visitor, in_db):

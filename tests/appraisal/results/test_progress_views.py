@@ -132,3 +132,19 @@ def test_progress_grid_has_empty_cells_for_judges_of_other_teams(context):
     submitted(round_, first, next(judge.account.login for judge in round_.judges if not why_not_score(first, judge)))
     cells = grid_of(round_, progress_of(round_)).rows[0].cells
     assert sorted(cells) == [("", False, False)] * 2 + [("", False, True)] + [("未提交", True, False)] * 2
+
+
+def test_each_team_has_its_own_table_without_empty_cells(context):
+    round_, stations = divided(Stage.SCORING)
+    assert [table.title for table in grid_of(round_, progress_of(round_)).tables] == [""], "teams of earlier releases"
+    for station, team in zip(stations, (2, None, 1), strict=True):
+        station.team = team
+    tables = grid_of(round_, progress_of(round_)).tables
+    assert [(table.title, [row.station for row in table.rows]) for table in tables] == [
+        ("第 1 组", [stations[2]]),
+        ("第 2 组", [stations[0]]),
+        ("还没有分组的站点", [stations[1]]),
+    ]
+    for table in tables:
+        assert all(cell.is_owed for row in table.rows for cell in row.cells)
+        assert table.owed_counts == [1, 1, 1]

@@ -10,6 +10,7 @@ from wtforms.validators import Optional
 
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.new_round.actions import WHOLE_PANEL
+from xiqiao.appraisal.panel.actions import MOST_JUDGES
 from xiqiao.appraisal.rounds.forms import RulesForm
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Category
@@ -21,7 +22,7 @@ from xiqiao.organisation.town_names import town_wording
 from xiqiao.resources.models import Place
 from xiqiao.resources.place_names import bare_name
 
-MOST_GUESTS = 12
+MOST_GUESTS = MOST_JUDGES
 #: Empty rows after the first guest: enough for a panel of five.
 SPARE_GUEST_ROWS = 4
 
@@ -54,8 +55,9 @@ class BeginRoundForm(RulesForm):
             [*((size, f"每组至少 {size} 名") for size in sizes), (WHOLE_PANEL, "不分组")]
         )
         self.place_unit.choices = choices([("", "所属单位"), *unit_choices])
+        guest_units = choices([("", town_wording("镇里或外单位")), *unit_choices])
         for row in self.guest_rows():
-            row.unit.choices = choices([("", town_wording("镇里或外单位")), *unit_choices])
+            row.unit.choices = guest_units
 
     def overwrite(self, values: Mapping[str, Any]) -> None:
         """Replace the submitted values of these fields."""
@@ -76,6 +78,10 @@ class BeginRoundForm(RulesForm):
         """Count the ticked accounts and the named guests."""
         return len(self.judges.data or []) + sum(bool(row.name.data) for row in self.guest_rows())
 
+    def is_panel_full(self) -> bool:
+        """Return whether no further guest can be added: all seats are taken, or the page has a row for each."""
+        return max(self.panel_size(), len(self.visible_guest_rows())) >= MOST_JUDGES
+
     @property
     def first_stage(self) -> Stage:
         """Return the stage in which the round begins, by the button pressed (`act`) and the tick for applications."""
@@ -84,7 +90,9 @@ class BeginRoundForm(RulesForm):
         return Stage.APPLYING if self.applies.data else Stage.SCORING
 
     def missing_answers(self) -> Iterator[RuleBroken]:
-        """Yield errors for missing stations and judges, if scoring begins at once."""
+        """Yield errors for missing stations and judges if scoring begins at once, and for too many judges."""
+        if self.panel_size() > MOST_JUDGES:
+            yield RuleBroken(f"评委有 {self.panel_size()} 名，最多 {MOST_JUDGES} 名。", "judges")
         if self.first_stage is not Stage.SCORING:
             return
         if not self.places.data:

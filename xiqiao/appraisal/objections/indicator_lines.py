@@ -113,8 +113,8 @@ class IndicatorLine:
 def reasons_of(results: ResultSet, station_id: int, letters: Sequence[str]) -> Mapping[int, Sequence[str]]:
     """Return the reasons that these judges had given when the results were computed, by indicator id.
 
-    If any judge deducted points, remarks beside full marks are omitted, since they would look like reasons for the
-    deduction. With fewer than `LEAST_JUDGES` judges there are none, since the author could be guessed.
+    A text beside full marks is omitted, since it may be left over from a deduction that was withdrawn.
+    With fewer than `LEAST_JUDGES` judges there are none, since the author could be guessed.
     """
     if len(letters) < LEAST_JUDGES:
         return {}
@@ -129,12 +129,10 @@ def reasons_of(results: ResultSet, station_id: int, letters: Sequence[str]) -> M
     )
     # Of several versions of a judge's sheet, the last one stays in the dict.
     last_sheets = {letter: sheet_id for sheet_id, letter in db.session.execute(sheets.order_by(ScoreSheet.number))}
-    marks = select(Mark.indicator_id, Mark.reason, Mark.points < Indicator.most).join(Indicator)
+    marks = select(Mark.indicator_id, Mark.reason).join(Indicator).where(Mark.points < Indicator.most)
     marks = marks.where(Mark.sheet_id.in_(last_sheets.values()), Mark.is_current, Mark.reason != "")
-    rows = db.session.execute(marks).all()
-    remarks = grouped_rows((indicator_id, reason) for indicator_id, reason, _ in rows)
-    deductions = grouped_rows((indicator_id, reason) for indicator_id, reason, is_below_full in rows if is_below_full)
-    return {indicator_id: sorted(set(reasons)) for indicator_id, reasons in (remarks | deductions).items()}
+    reasons_by_indicator = grouped_rows(db.session.execute(marks))
+    return {indicator_id: sorted(set(reasons)) for indicator_id, reasons in reasons_by_indicator.items()}
 
 
 def indicator_lines_of(

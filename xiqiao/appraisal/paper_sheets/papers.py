@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.paper_sheets.actions import PaperSheet
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
 from xiqiao.appraisal.sheets.queries import items_to_mark, reopened_ids, sheet_indicators, sheets_of
@@ -23,6 +24,15 @@ class BlankSheet(NamedTuple):
     #: Each indicator with the reason why judges leave it empty, or "" if they mark it. After an objection,
     #: only the reopened ones.
     lines: list[tuple[Indicator, str]]
+
+    @property
+    def with_other_points(self) -> list[Indicator]:
+        """Return the lines with a blank for 其他分数. A line whose own blank takes points needs no second one."""
+        return [
+            indicator
+            for indicator, _ in self.lines
+            if indicator.scale.has_other_points and indicator.kind not in (IndicatorKind.MANUAL, IndicatorKind.AUTO)
+        ]
 
 
 def judges_to_print(round_: Round) -> list[Judge]:

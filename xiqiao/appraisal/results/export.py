@@ -5,6 +5,7 @@ Its formulas work in Excel, WPS and LibreOffice. Their ROUND function rounds hal
 
 import json
 from collections.abc import Mapping, Sequence
+from decimal import Decimal
 from fractions import Fraction
 from typing import Any
 
@@ -83,7 +84,7 @@ def _summary_cells(result: Mapping[str, Any], lines: LedgerLines, rules: RoundRu
         # Columns C to G are 去掉后平均, 加分, 减分, 得分 and 系统得分 of `SUMMARY_HEADS`.
         # Rounded to ten places first, since a binary fraction may lie just below half a hundredth.
         Formula(f"=ROUND(ROUND(MAX(0,C{row}+D{row}-E{row}),10),2)", "0.00"),
-        Formula(f"={result['published']}", "0.00"),
+        Decimal(result["published"]),
         Formula(f'=IF(ABS(F{row}-G{row})<0.001,"一致","不一致")'),
         star,
     ]

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from itertools import compress
 from typing import NamedTuple
 
 from sqlalchemy import select
@@ -93,6 +94,20 @@ class GridRow(NamedTuple):
     uncollected: int
 
 
+class TeamTable(NamedTuple):
+    """Part of a `ScoreGrid`: the stations of one team, with the judges who score any of them."""
+
+    #: Empty if the table is the whole grid.
+    title: str
+    judges: Sequence[Judge]
+    rows: Sequence[GridRow]
+    owed_counts: Sequence[int]
+
+    @property
+    def uncollected(self) -> int:
+        return sum(row.uncollected for row in self.rows)
+
+
 @dataclass(frozen=True)
 class ScoreGrid:
     """Table of sheets by station and judge, with the number of sheets that each judge still owes."""
@@ -103,6 +118,29 @@ class ScoreGrid:
     owed_counts: Sequence[int]
     #: Judges who left, and whose sheets count at stations that somebody, perhaps a substitute, still has to score.
     replaced: Sequence[Judge] = ()
+
+    @property
+    def tables(self) -> list[TeamTable]:
+        """Return a table for each team, and last one for stations that have none yet. Without teams there is one."""
+        rows_by_team = grouped_rows((row.station.team, row) for row in self.rows)
+        if not any(rows_by_team):
+            return [TeamTable("", self.judges, self.rows, self.owed_counts)] if self.rows else []
+        teams = sorted(rows_by_team, key=lambda team: (team is None, team))
+        return [self._team_table(team, rows_by_team[team]) for team in teams]
+
+    def _team_table(self, team: int | None, rows: Sequence[GridRow]) -> TeamTable:
+        """Keep the columns of the team's judges, and of others who were added to one of its stations."""
+        columns = list(zip(*(row.cells for row in rows), strict=True))
+        is_kept = [
+            (team is not None and judge.team == team) or any(cell.is_owed or cell.is_handed_in for cell in cells)
+            for judge, cells in zip(self.judges, columns, strict=True)
+        ]
+        return TeamTable(
+            f"第 {team} 组" if team else "还没有分组的站点",
+            judges=list(compress(self.judges, is_kept)),
+            rows=[row._replace(cells=list(compress(row.cells, is_kept))) for row in rows],
+            owed_counts=[sum(cell.is_owed for cell in cells) for cells in compress(columns, is_kept)],
+        )
 
 
 def grid_of(round_: Round, progress: Progress) -> ScoreGrid:

@@ -23,6 +23,7 @@ from xiqiao.appraisal.results.papers import counts_text, result_document
 from xiqiao.appraisal.results.queries import refuse_outdated, results_of, sets_of, stations_in, valid_set, why_outdated
 from xiqiao.appraisal.results.scoring import rounded_text
 from xiqiao.appraisal.round_page.next_steps import recalculation_button
+from xiqiao.appraisal.round_page.overview import overview_workbook
 from xiqiao.appraisal.settings import TOLERANCE
 from xiqiao.appraisal.sheets.papers import score_sheet_paper
 from xiqiao.appraisal.sheets.queries import submitted_sheets
@@ -53,6 +54,7 @@ def index(round_id: int) -> Response:
         "appraisal/round_page/results.html",
         round_=round_,
         results=results,
+        is_outdated=bool(results and why_outdated(results)),
         next_star_text=next_star_text,
         other_sets=[result_set for result_set in sets_of(round_.id) if result_set is not results],
         lines=lines,
@@ -128,6 +130,16 @@ def download_document(round_id: int, kind: PublicationKind) -> Response:
     if kind is PublicationKind.SUMMARY:
         return as_download(summary_document(round_, results), f"成绩汇总 {round_.title}.xlsx")
     return as_download(result_document(round_, results), f"成绩汇总表 {round_.title}.docx")
+
+
+@result_sets.get("/overview.xlsx", endpoint="overview")
+def download_overview(round_id: int) -> Response:
+    """Download 得分一览表 of the valid results."""
+    round_ = round_for(round_id, "read_results")
+    results = valid_set(round_) or abort(404)
+    refuse_outdated(results)
+    record_access("access.results_exported", by=current_user, about=round_.reference, kind="得分一览表")
+    return as_download(overview_workbook(round_, results), f"得分一览表 {round_.title}.xlsx")
 
 
 @result_sets.get("/stations/<int:station_id>/sheets.docx", endpoint="sheets")

@@ -35,8 +35,11 @@ def fit_columns(headers: Sequence[int], texts: Sequence[int], *, widest: int, re
     for limits in _limits(widest):
         if sum(widths := widths_at(*limits)) <= LEGIBLE_WIDTH:
             return ColumnLayout(widths, pages_across=1)
-    widths = widths_at(_NARROW_HEADERS[0], _EASY_TEXT)
-    return ColumnLayout(widths, _count_pages(widths[repeated:], room=LEGIBLE_WIDTH - sum(widths[:repeated])))
+    layouts = [
+        ColumnLayout(widths, _count_pages(widths[repeated:], room=LEGIBLE_WIDTH - sum(widths[:repeated])))
+        for widths in (widths_at(header_limit, _EASY_TEXT) for header_limit in _NARROW_HEADERS)
+    ]
+    return min(layouts, key=lambda layout: layout.pages_across)
 
 
 def _limits(widest: int) -> Iterator[tuple[int, int]]:

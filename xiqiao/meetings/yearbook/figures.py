@@ -110,6 +110,8 @@ class YearFigures:
         self.kind_names = kind_names()
         units = db.session.scalars(select(Unit).where(is_inside([unit.path]))).all()
         self.units = {below.id: below for below in units}
+        #: For each unit, the id of the unit in whose row it counts. That of a 党小组 is its branch.
+        self.row_ids = {unit_id: self._row_id(below) for unit_id, below in self.units.items()}
         #: Records with a kind for which too few people came. They count here as little as for duties.
         self.too_few = kinds_with_too_few([unit.path], year_of(date(year, 1, 1)))
         figures = self._read_figures()
@@ -139,17 +141,15 @@ class YearFigures:
         branches = (unit for unit, figures in self.rows if unit.form in BRANCH_FORMS or figures.counts["branches"])
         return grouped_rows((self.child_of(branch), branch) for branch in branches if branch is not self.unit)
 
-    def row_id(self, unit_id: int) -> int:
-        """Return the id of the unit in whose row this one counts. That of a 党小组 is its branch."""
-        below = self.units[unit_id]
+    def _row_id(self, below: Unit) -> int:
         is_group_of_row = below.kind is UnitKind.PARTY_GROUP and below.parent_id in self.units
-        return below.parent_id if is_group_of_row and below.parent_id else unit_id
+        return below.parent_id if is_group_of_row and below.parent_id else below.id
 
     def _read_figures(self) -> Mapping[int, UnitFigures]:
         figures = defaultdict[int, UnitFigures](UnitFigures)
 
         def row_of(unit_id: int) -> UnitFigures:
-            return figures[self.row_id(unit_id)]
+            return figures[self.row_ids[unit_id]]
 
         is_own = Meeting.unit_id.in_(ids_inside([self.unit.path]))
         is_final = and_(is_own, Meeting.state.in_(SETTLED))
@@ -265,12 +265,12 @@ def kind_lines_by_unit(figures: YearFigures, today: date) -> dict[int, list[Kind
     """Map the id of each unit that has a row of figures or a duty to its lines, in the order of the tree."""
     is_counted = Meeting.unit_id.in_(ids_inside([figures.unit.path])) & Meeting.state.in_(SETTLED)
     records = db.session.execute(_kinds_counted_in(figures.year).add_columns(Meeting.unit_id).where(is_counted))
-    held = grouped_rows((figures.row_id(unit_id), (key, day)) for key, day, unit_id in records)
+    held = grouped_rows((figures.row_ids[unit_id], (key, day)) for key, day, unit_id in records)
     for record, key in figures.too_few:
-        held[figures.row_id(record.unit_id)].remove((key, record.day))
+        held[figures.row_ids[record.unit_id]].remove((key, record.day))
     board = board_of([figures.unit.path], year_of(figures.last_day))
     duties = grouped_rows(
-        (figures.row_id(duty.debtor.unit_id), duty) for duty in board.duties if not duty.why_not or duty.omission
+        (figures.row_ids[duty.debtor.unit_id], duty) for duty in board.duties if not duty.why_not or duty.omission
     )
     unit_ids = sorted(
         {*duties, *(row.unit.id for row in figures.rows)}, key=lambda key: path_order(figures.units[key].path)

@@ -1,0 +1,60 @@
+"""得分一览表 and 成绩汇总, as a program reads them that does not calculate."""
+
+import io
+
+from openpyxl import load_workbook
+
+from tests.appraisal.results.helpers import adjusted, adjustment, announced, closed, recomputed
+from tests.appraisal.rounds.helpers import add_past_star, loaded, loaded_station, office
+from tests.log import logged
+from xiqiao.appraisal.results.adjustments import make_adjustment
+from xiqiao.appraisal.results.models import AdjustmentKind
+from xiqiao.appraisal.results.queries import valid_set
+from xiqiao.core.clock import today
+
+OVERVIEW = "/rounds/1/results/overview.xlsx"
+POINTS = {"东一": ["5"] * 5, "东二": ["30", "29", "28", "30", "10"], "西一": ["20"] * 5}
+
+
+def sheets(reader, path=OVERVIEW):
+    return [list(sheet.values) for sheet in load_workbook(io.BytesIO(reader.open(path).response.data), data_only=True)]
+
+
+def test_overview_has_plain_numbers_in_the_order_of_the_villages(lin, in_db):
+    with in_db:
+        closed(POINTS)
+        add_past_star("东二", today().year - 2, 4)
+        adjusted(loaded_station(2))
+        make_adjustment(loaded_station(3), **adjustment(AdjustmentKind.VETO, points=None), **office())
+    lin.open(OVERVIEW, 409)
+    assert "下载得分一览表" not in lin.open("/rounds/1/results")
+    in_db(recomputed)
+    ((_, heads, *rows, _, _),) = sheets(lin)
+    assert (heads[:2], heads[-6:]) == (("村（社区）", "站点"), ("加分", "减分", "得分", "星级", "原星级", "备注"))
+    assert [(*row[:2], row[4], row[-5], *row[-2:]) for row in rows] == [
+        ("樵东村", "东一服务站", 5, 0, None, None),
+        ("樵东村", "东二服务站", 29, 2, "四星", None),  # without the highest and the lowest judge
+        ("樵西村", "西一服务站", 20, 0, None, "一票否决"),
+    ]
+    assert all(sum(row[2:-6]) + row[-6] - row[-5] == row[-4] for row in rows)
+    assert "得分一览表" in in_db(lambda: logged("access."))[-1]
+    summary = sheets(lin, "/rounds/1/results/summary.xlsx")[0]
+    assert {row[0]: row[6] for row in summary[1:]} == {row[1]: row[-4] for row in rows}
+
+
+def test_overview_is_signed_only_while_the_signature_covers_its_results(lin, in_db):
+    in_db(closed)
+    assert sheets(lin)[0][0][0].endswith("（未签字）")
+    with in_db:
+        round_ = loaded(1)
+        round_.signed_on, round_.signed_by_name, round_.signed_number = today(), "林素芬", valid_set(round_).number
+    assert "（已签字，" in sheets(lin)[0][0][0]
+    in_db(lambda: adjusted(loaded_station(1)))
+    assert sheets(lin)[0][0][0].endswith("（签字以后有改动，未重新签字）")
+
+
+def test_overview_says_that_results_changed_during_the_notice(lin, in_db):
+    in_db(announced)
+    assert sheets(lin)[0][0][0].endswith("（已签字，公示中）")
+    in_db(lambda: adjusted(loaded_station(1)))
+    assert sheets(lin)[0][0][0].endswith("（公示以后有改动，改动未签字）")
