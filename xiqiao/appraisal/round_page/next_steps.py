@@ -18,7 +18,7 @@ from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.models import ResultSet, SignOff
 from xiqiao.appraisal.results.progress import progress_of
 from xiqiao.appraisal.results.queries import valid_set, why_outdated
-from xiqiao.appraisal.round_page.buttons import RoundAct, act_on
+from xiqiao.appraisal.round_page.buttons import act_on
 from xiqiao.appraisal.rounds.blockers import blockers, stage_warnings
 from xiqiao.appraisal.rounds.stages import REVIEWING, Stage
 from xiqiao.appraisal.settings import SUGGEST_TEAMS_ABOVE
@@ -33,6 +33,7 @@ from xiqiao.appraisal.sign_offs.blockers import Blocker
 from xiqiao.appraisal.sign_offs.signed_lists import changes_since_signing, has_outdated_signature
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.clock import now, today
+from xiqiao.core.display.buttons import Button
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.labels import TownText
 from xiqiao.organisation.town_names import town_wording
@@ -63,7 +64,7 @@ class DueStep(NamedTuple):
     """Sentence about what is to be done next, with its links and buttons. The main one comes first."""
 
     text: str
-    acts: Sequence[RoundAct] = ()
+    acts: Sequence[Button] = ()
     #: The changed 系统数据 that the buttons decide on.
     figure_changes: Sequence[str] = ()
     #: True if nothing is left but to sign the list of stars.
@@ -80,7 +81,7 @@ def next_step(round_: Round, to_review: Sequence[Station]) -> DueStep:
     if not may("keep_rounds") or not round_.stage.next:
         return DueStep(round_.switches.explanation, list(_general_acts(round_)))
     if round_.switches.scores and (count := _count_judges_without_slip(round_)):
-        issue_button = RoundAct("制发评委条", url_for("judge_slip.issue", round_id=round_.id), values={})
+        issue_button = Button("制发评委条", url_for("judge_slip.issue", round_id=round_.id), values={})
         return DueStep(f"{count} 名评委没有账号，要有评委条才能评分", [issue_button])
     if reasons := blockers(round_):
         return _blocked_step(round_, reasons)
@@ -162,7 +163,7 @@ def _reviewing_step(round_: Round) -> DueStep:
             changes = "，".join(changes_since_signing(round_, results))
             cause = f"星级有变化：{changes}" if changes else "名单在签字以后改动过"
             return DueStep(f"{cause}。请打印新的名单，重新签字", is_signing=True)
-        return DueStep("已签字，星级已生效", [RoundAct("现有星级", url_for("star.index"))])
+        return DueStep("已签字，星级已生效", [Button("现有星级", url_for("star.index"))])
     return _signing_step(round_, results)
 
 
@@ -186,26 +187,26 @@ def _signing_step(round_: Round, results: ResultSet | None) -> DueStep:
         first_line = to_decide[0]
         url = url_for("review.decide", round_id=round_.id, station_id=first_line.result.station_id)
         text = f"{first_five(line.name for line in to_decide)}要由评审会定星级"
-        return DueStep(text, [RoundAct(f"定{first_line.name}的星级", url)] if may("keep_review", round_) else [])
+        return DueStep(text, [Button(f"定{first_line.name}的星级", url)] if may("keep_review", round_) else [])
     if not is_in_notice:
         return DueStep("星级名单待评委签字", is_signing=True)
     reasons = step_blockers(round_, today())
     return _blocked_step(round_, reasons) if reasons else DueStep(TownText("公示期满，请登记镇党委会议纪要"))
 
 
-def _general_acts(round_: Round) -> Iterator[RoundAct]:
+def _general_acts(round_: Round) -> Iterator[Button]:
     """Yield the buttons for a person who cannot advance the round, and for a round that has ended."""
     if round_.can_resume and may("stop_round", round_):
         yield act_on(round_, "恢复评定", endpoint="round.resume", version=round_.version)
     if round_.switches.applies and may("enter_stations"):
         yield act_on(round_, "申报站点", endpoint="station.enter")
     if round_.switches.scores and own_judge(round_, require_user().id):
-        yield RoundAct("进入评分", url_for("day.show"))
+        yield Button("进入评分", url_for("day.show"))
     if may("read_stars", round_):
         yield act_on(round_, "查看公示", endpoint="publication.show")
 
 
-def recalculation_button(results: ResultSet) -> RoundAct:
+def recalculation_button(results: ResultSet) -> Button:
     """Return the button for outdated results: a link to the missing sheets if there are any, else 重新计算."""
     round_ = round_for(results.round_id)
     if missing := progress_of(round_).missing:

@@ -1,1 +1,1 @@
-"""Days, numbers and QR codes as pages and sentences show them."""
+"""Buttons, days, numbers and QR codes as pages and sentences show them."""
