@@ -3,7 +3,7 @@
 from flask import Blueprint, Response, request, session
 
 from xiqiao.accounts.sign_in.views import TYPED
-from xiqiao.calendar.reminders.queries import notices_for
+from xiqiao.calendar.reminders.queries import notices_for, relocated_ids
 from xiqiao.calendar.reminders.unseen_count import refresh_unseen_count
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import outward, require, require_user
@@ -22,6 +22,7 @@ from xiqiao.home.desk_panels import (
     is_only_member,
     is_town_staff,
 )
+from xiqiao.home.desk_rows import change_row, event_row, next_event_text, split_todos
 from xiqiao.home.navigation import GROUPS, open_links
 from xiqiao.home.town.lines import month_of
 from xiqiao.home.town.main_jobs import main_jobs
@@ -43,21 +44,32 @@ def desk() -> Response:
     if begins_with_town(account):
         return town_page(month_of(today()), desk_lines=waiting_for(account, news), unseen=refresh_unseen_count(news))
     panels = event_panels(account, coming_lines(account, viewer, at), news=news, at=at)
+    waiting = waiting_for(account, panels.other_news)
+    pressing, later = split_todos(waiting)
+    relocated = relocated_ids((line.event for line in (*panels.coming, panels.next_line) if line and line.event), at)
+    duties = duty_values(account, today())
+    board = duties["branch"]
+    owes_meetings = duties["older_duties"] or duties["branch_rows"] or (board and board.is_lacking)
     return render_page(
         "home/desk.html",
         unseen=refresh_unseen_count(news),
-        waiting=waiting_for(account, panels.other_news),
+        waiting=waiting,
+        pressing=pressing,
+        later=later,
+        is_idle=not (waiting or panels.next_line or owes_meetings),
+        next_event_text="" if waiting else next_event_text(panels.coming),
         is_only_member=is_only_member(account),
+        relocated=relocated,
         next_line=panels.next_line,
         own_reply=panels.reply,
         move_notice=panels.moved,
-        changed=panels.changed[:MOST_CHANGED],
+        changed=[change_row(notice) for notice in panels.changed[:MOST_CHANGED]],
         changed_besides=len(panels.changed[MOST_CHANGED:]),
-        coming=panels.coming,
+        coming=[event_row(line, relocated) for line in panels.coming],
         coming_days=coming_time(account).days,
         main_jobs=main_jobs(today()) if is_town_staff(account) else None,
         today=today(),
-        **duty_values(account, today()),
+        **duties,
     )
 
 

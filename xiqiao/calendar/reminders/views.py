@@ -7,7 +7,7 @@ from flask import Blueprint, Response, request
 from flask_login import current_user
 
 from xiqiao.calendar.models import NoticeKind
-from xiqiao.calendar.reminders.queries import notices_for, relocated_ids
+from xiqiao.calendar.reminders.queries import notices_for
 from xiqiao.calendar.reminders.state import choose_kinds, reminder_state, see_all
 from xiqiao.calendar.reminders.unseen_count import refresh_unseen_count
 from xiqiao.calendar.viewers import viewer_of
@@ -16,7 +16,6 @@ from xiqiao.core.clock import now
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 
 bp = Blueprint("reminder", __name__, url_prefix="/calendar/bell")
-bp.add_app_template_global(lambda events: relocated_ids(events, now()), "relocated_ids")
 
 
 @bp.get("")

@@ -1,0 +1,89 @@
+"""Rows of the lists on 我的工作台: coming events, changed events, and things to do."""
+
+from collections.abc import Collection, Sequence
+from typing import NamedTuple
+
+from flask import url_for
+
+from xiqiao.calendar.agenda.lines import AgendaLine, Circle
+from xiqiao.calendar.days.texts import short_day, time_text
+from xiqiao.calendar.models import EventState, NoticeKind
+from xiqiao.calendar.reminders.queries import Notice
+from xiqiao.core.desk import TodoItem
+from xiqiao.core.http.features import is_on
+
+#: Items without a deadline are folded away only if at least this many others stay in view.
+_FEWEST_IN_VIEW = 5
+
+
+class EventRow(NamedTuple):
+    """A coming event or a gathered line. `badge` has the label and tone of its change, if it has one."""
+
+    line: AgendaLine
+    url: str
+    details: str
+    badge: tuple[str, str] | None
+
+
+def event_row(line: AgendaLine, relocated_ids: Collection[int]) -> EventRow:
+    place = (line.place_label or line.event.unit.short_name) if line.event else ""
+    details = f"{line.start_text()}　{line.units_text if line.count > 1 else place}"
+    return EventRow(line, _url_of(line), details, _badge_of(line, relocated_ids))
+
+
+def next_event_text(lines: Sequence[AgendaLine]) -> str:
+    """Return the sentence about the first of these lines for a desk with nothing to do; "" without one."""
+    if not lines:
+        return ""
+    day_text = "" if lines[0].has_open_day else f"{short_day(lines[0].day)} "
+    return f"下一次活动：{day_text}{lines[0].start_text()}，{lines[0].title}"
+
+
+def _url_of(line: AgendaLine) -> str:
+    if line.circle is Circle.OUTREACH and not line.own_event:
+        return url_for("outreach.index") if is_on("outreach") else url_for("calendar.index", day=line.day)
+    if line.count == 1:
+        return url_for("event.show", event_id=line.event_id)
+    return url_for(
+        "calendar.gathered",
+        year=line.day.year,
+        month=line.day.month,
+        day=line.day.day,
+        scope="town",
+        series=line.series_id,
+        theme=line.theme.id,
+        like=line.title_event_id,
+        circle=line.circle.value,
+    )
+
+
+def _badge_of(line: AgendaLine, relocated_ids: Collection[int]) -> tuple[str, str] | None:
+    if line.is_cancelled:
+        return "已取消", "neutral"
+    if line.event and line.event.state is EventState.MOVED:
+        return "已改期", "warn"
+    return ("地点已改", "warn") if line.event and line.event.id in relocated_ids else None
+
+
+class ChangeRow(NamedTuple):
+    """An event that was moved or cancelled, with the text of the change and the tone of its badge."""
+
+    notice: Notice
+    text: str
+    tone: str
+
+
+def change_row(notice: Notice) -> ChangeRow:
+    event = notice.event
+    if notice.kind is NoticeKind.CANCELLED:
+        return ChangeRow(notice, notice.detail if notice.is_withdrawal else event.reason, "neutral")
+    if notice.has_new_place or notice.is_restored:
+        return ChangeRow(notice, notice.detail, "warn")
+    return ChangeRow(notice, f"改到{short_day(event.day)} {time_text(event)}", "warn")
+
+
+def split_todos(items: Sequence[TodoItem]) -> tuple[Sequence[TodoItem], Sequence[TodoItem]]:
+    """Return the items in view, and those without a deadline that a long list folds under 其他待办."""
+    pressing = [item for item in items if item.due or item.is_first]
+    later = [item for item in items if not (item.due or item.is_first)]
+    return (pressing, later) if len(later) > 1 and len(pressing) >= _FEWEST_IN_VIEW else (items, [])
