@@ -1,6 +1,6 @@
 """Rows of the lists on the dashboard."""
 
-from datetime import date, timedelta
+from datetime import date
 
 import pytest
 
@@ -22,7 +22,7 @@ def event(app):
         yield published()
 
 
-def line_of(event, **values):
+def line_of(event, /, **values):
     facts = {"day": event.day, "starts_at": event.starts_at, "title": "党日", "theme": event.theme, "event": event}
     return AgendaLine(event_id=event.id, **facts | values)
 
@@ -69,12 +69,12 @@ def test_change_row_gives_the_reason_the_detail_or_the_new_time(event):
     cases = [
         (NoticeKind.CANCELLED, {}, "台风", "neutral"),
         (NoticeKind.CANCELLED, {"is_withdrawal": True}, "详情", "neutral"),
-        (NoticeKind.MOVED, {"has_new_place": True}, "详情", "warn"),
-        (NoticeKind.MOVED, {"is_restored": True}, "详情", "warn"),
-        (NoticeKind.MOVED, {}, f"改到{short_day(event.day)} {time_text(event)}", "warn"),
+        (NoticeKind.CHANGED, {"has_new_place": True}, "详情", "warn"),
+        (NoticeKind.CHANGED, {"is_restored": True}, "详情", "warn"),
+        (NoticeKind.CHANGED, {}, f"改到{short_day(event.day)} {time_text(event)}", "warn"),
     ]
     for kind, flags, *expected in cases:
-        assert list(change_row(Notice(kind, "", event, "详情", now() - timedelta(hours=1), **flags))[1:]) == expected
+        assert list(change_row(Notice(kind, "", event, "详情", now(), **flags))[1:]) == expected
 
 
 def test_next_event_is_named_with_its_day_unless_that_is_open(event):

@@ -1,0 +1,55 @@
+"""Texts of the events on a 个人卡. A closed event shows neither its title nor the reason for a change."""
+
+from collections.abc import Sequence
+from datetime import date
+from typing import NamedTuple
+
+from xiqiao.calendar.announcements.card_schedule import CLOSED_TITLE, is_closed
+from xiqiao.calendar.days.texts import near_day_text, time_text_on, weekday
+from xiqiao.calendar.guides.local_facts import LocalFacts
+from xiqiao.calendar.models import Event, EventChange, EventState, NoticeKind
+from xiqiao.calendar.reminders.queries import Notice
+from xiqiao.core.clock import local, today
+from xiqiao.core.display.formatting import brief_day, moment
+
+_STATE_BADGES = {EventState.CANCELLED: "已取消", EventState.MOVED: "已改期"}
+
+
+class CardEntry(NamedTuple):
+    day: date
+    title: str
+    details: str
+    badges: Sequence[str]
+    #: Explanation of a change; None if there is nothing to explain.
+    note: str | None
+
+
+def card_entry(event: Event, facts: LocalFacts, changes: Sequence[EventChange], restoration: str | None) -> CardEntry:
+    """Describe an event. `changes` are its own, the newest first; `restoration` says that one was taken back."""
+    day = max(event.day, today())
+    day_name = "" if event.has_open_day else {0: "今天", 1: "明天"}.get((day - today()).days, weekday(day)) + " "
+    details = f"{day_name}{time_text_on(event, day)}　{facts.hall or event.place_text}"
+    state_badge = _STATE_BADGES.get(event.state) if restoration is None else "已恢复"
+    is_relocated = event.state is not EventState.CANCELLED and any(change.has_new_place for change in changes)
+    badges = [label for label in (state_badge, "地点已改" if is_relocated else None) if label]
+    if is_closed(event):
+        return CardEntry(day, CLOSED_TITLE, details, badges, None)
+    note = _move_text(event, changes) + event.reason if state_badge and restoration is None else restoration
+    return CardEntry(day, f"{event.title}：{facts.topic}" if facts.topic else event.title, details, badges, note)
+
+
+def _move_text(event: Event, changes: Sequence[EventChange]) -> str:
+    """Name the time that people were first told, and the day that the event has left since, if that is a third one."""
+    if event.state is not EventState.MOVED or not event.told_starts_at:
+        return ""
+    left_day = next((change.old_day for change in changes if change.old_day), event.day)
+    is_third_day = left_day not in (event.day, local(event.told_starts_at).date())
+    return f"原定{moment(event.told_starts_at)}，" + (f"曾改到{brief_day(left_day)}，" if is_third_day else "")
+
+
+def change_text(notice: Notice) -> str:
+    """Describe the change of an event that has no line on the card."""
+    event = notice.event
+    opening = "原定" if notice.kind is NoticeKind.CANCELLED else "改到" if event.state is EventState.MOVED else ""
+    reason = f"，{event.reason}" if event.reason and not is_closed(event) else ""
+    return opening + near_day_text(event) + reason + (f"（共 {notice.count} 次）" if notice.count > 1 else "")
