@@ -56,6 +56,11 @@ def summaries():
     return [(backup.name, backup.summary) for backup in list_backups()]
 
 
+def test_listed_backup_equals_the_one_that_was_made(backup, in_db):
+    assert in_db(list_backups) == [backup]
+    assert backup != manifest.Backup(backup.folder.parent / "other", summary=backup.summary)
+
+
 def test_pages_and_the_list_command_read_no_manifest(backup, visitor, run, readings):
     administrator = visitor("axi")
     administrator.open("/")

@@ -48,6 +48,12 @@ class Backup:
         if summary is not None:
             self.summary = summary
 
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Backup) and self.folder == other.folder
+
+    def __hash__(self) -> int:
+        return hash(self.folder)
+
     @cached_property
     def manifest(self) -> dict[str, Any]:
         """Return the whole manifest. Raises BackupFault if it is damaged, and OSError if it cannot be read."""
