@@ -45,3 +45,17 @@ def test_accepting_a_proposal_refreshes_tasks_but_not_the_autosaving_forms(visit
     answer = feng.fill_in(PAGE, task, htmx=True, status=200, act="take")
     assert swap_of(answer) == "#proposals outerHTML"
     assert ('id="tasks"' in answer, 'id="facts"' in answer, "saves-itself" in answer) == (True, False, False)
+
+
+def test_refusal_of_an_entered_vote_or_task_says_that_it_came_too_late(visitor, begin, in_db):
+    begin("东一", headings=[MINUTES])
+    feng = visitor("feng")
+    feng.post("/meetings/1/absences", act="absent:0", shown="")
+    text = "讨论村口停车场。举手表决，赞成7票，反对1票，弃权1票。\n停车线由罗耀祥负责重画。\n路灯由何炳坤负责更换。"
+    vote, task, open_task = write(feng, text)
+    for address in (vote, task):
+        feng.post(address, status=303, act="take", subject="停车场")
+        assert "已经记入，“不记入”没有办成" in feng.post(address, status=409, act="refuse")
+    for _ in range(2):
+        feng.post(open_task, status=303, act="refuse")
+    assert in_db(lambda: (len(loaded(1).votes), len(loaded(1).tasks))) == (1, 1)
