@@ -104,13 +104,15 @@
     if (sending.xhr === detail.xhr && detail.target.id === 'main' && detail.shouldSwap) redirect = null;
   });
 
+  /* An autosave is redirected too, if it repeats a press whose response was lost. */
   document.addEventListener('htmx:beforeOnLoad', (event) => {
-    const { xhr } = event.detail;
+    const { xhr, requestConfig: { elt } } = event.detail;
+    const isPress = Boolean(sending) && sending.xhr === xhr;
     const path = xhr.getResponseHeader('HX-Redirect');
     const isRefresh = xhr.getResponseHeader('HX-Refresh') === 'true';
-    if (!sending || sending.xhr !== xhr || !(path || isRefresh)) return;
+    if (!(path || isRefresh) || !(isPress || elt.matches(SAVER))) return;
     event.preventDefault();
-    redirect = { press: sending, url: new URL(path || '', window.location.href), isRefresh };
+    redirect = { press: isPress ? sending : pressOf(elt, null, true), url: new URL(path || '', window.location.href), isRefresh };
   });
 
   const follow = ({ press, url, isRefresh }) => {
@@ -145,6 +147,7 @@
   };
 
   document.addEventListener('xiqiao:turn', update);
+  document.addEventListener('htmx:afterRequest', update);
   document.addEventListener('htmx:afterSettle', showWaiting);
   document.addEventListener('xiqiao:leaving', () => {
     if (xiqiao.isLeaving()) {

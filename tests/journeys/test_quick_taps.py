@@ -194,6 +194,34 @@ def test_note_about_a_lost_response_stays_until_the_question_is_answered_again(w
     assert (answer.status, house.ask(select(Meeting.chair_name))) == (409, ["何炳坤"])
 
 
+def test_repeated_autosave_does_not_reload_the_page_before_a_waiting_answer(walker, house):
+    """The server responds to the repetition with a redirect."""
+    feng = opened(walker, house, places.questions)
+    feng.forgiven, held, loads = ("ERR_FAILED", "htmx:"), [], []
+    feng.page.on("load", lambda page: loads.append(page))
+    feng.page.route("**/absences", lambda route: held.append(route), times=1)
+    tap(feng, "[data-count='0']")
+    tap(feng, CHAIR)
+    lose_response(held[0])
+    expect(feng.page.locator("#attendance.done, #ask-chair.done")).to_have_count(2)
+    expect(feng.page.locator(".press-note")).to_have_count(0)
+    assert not loads
+    assert_same_as_reload(feng)
+
+
+def test_waiting_vote_is_not_listed_as_unsaved_after_an_autosave(walker, house):
+    feng = opened(walker, house, places.proposals)
+    with house.silent():
+        tap(feng, TASK)
+        tap(feng, "#main textarea")
+        feng.page.keyboard.press("Control+End")
+        feng.page.keyboard.insert_text("散会。")
+        tap(feng, "#ask-votes [value=y]")
+        tap(feng, VOTE)
+    expect(feng.page.locator(".vote.entered")).to_have_count(1)
+    assert_same_as_reload(feng)
+
+
 def test_last_reply_is_stored_after_two_lost_responses(walker, house):
     hebo = opened(walker, house, places.dashboard)
     hebo.forgiven = ("ERR_FAILED", "htmx:")
