@@ -6,10 +6,12 @@ from openpyxl import load_workbook
 
 from tests.appraisal.results.helpers import adjusted, adjustment, announced, closed, recomputed
 from tests.appraisal.rounds.helpers import add_past_star, loaded, loaded_station, office
+from tests.appraisal.short import hand_in, short_round
 from tests.log import logged
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import valid_set
+from xiqiao.appraisal.sign_offs.signed_lists import sign_list
 from xiqiao.core.clock import today
 
 OVERVIEW = "/rounds/1/results/overview.xlsx"
@@ -51,6 +53,17 @@ def test_overview_is_signed_only_while_the_signature_covers_its_results(lin, in_
     assert "（已签字，" in sheets(lin)[0][0][0]
     in_db(lambda: adjusted(loaded_station(1)))
     assert sheets(lin)[0][0][0].endswith("（签字以后有改动，未重新签字）")
+
+
+def test_overview_does_not_call_scores_signed_that_changed_under_the_same_stars(lin, in_db):
+    with in_db:
+        short_round()
+        hand_in()
+    lin.fill_in("/rounds/1", "/rounds/1/advance")
+    in_db(lambda: sign_list(loaded(1), today(), **office()))
+    assert "（已签字，" in sheets(lin)[0][0][0]
+    in_db(lambda: adjusted(loaded_station(1), points="0.5"))
+    assert sheets(lin)[0][0][0].endswith("；此后重新计算过，星级未变，得分未重新签字）")
 
 
 def test_overview_says_that_results_changed_during_the_notice(lin, in_db):

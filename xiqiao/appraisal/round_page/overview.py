@@ -1,6 +1,7 @@
 """得分一览表: the results as plain numbers, to be forwarded. It holds no judge's own marks and no reasons."""
 
 from collections.abc import Sequence
+from datetime import date
 from decimal import Decimal
 
 from xiqiao.appraisal.models import Round
@@ -17,7 +18,7 @@ from xiqiao.appraisal.rubrics.parts import line_names
 from xiqiao.appraisal.settings import LEAST_JUDGES
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.appraisal.sign_offs.actions import step_to_sign, waiting_sign_off
-from xiqiao.appraisal.sign_offs.signed_lists import has_outdated_signature
+from xiqiao.appraisal.sign_offs.signed_lists import has_outdated_signature, is_computed_after_signing
 from xiqiao.appraisal.stars.queries import stars_before
 from xiqiao.core.display.formatting import day, moment
 from xiqiao.imports.exports.workbooks import Sheet, Value, write_workbook
@@ -92,7 +93,15 @@ def _signature_text(round_: Round, results: ResultSet) -> str:
         is_published = publication and publication.set_id == results.id and not unpublished_stars(round_)
         return "已签字，公示中" if is_published else "公示以后有改动，改动未签字"
     if round_.signed_on:
-        is_outdated = has_outdated_signature(round_, results)
-        return "签字以后有改动，未重新签字" if is_outdated else f"已签字，{day(round_.signed_on)}"
+        return _signed_list_text(round_, results, round_.signed_on)
     step = step_to_sign(round_)
     return "已签字，待核对" if step and waiting_sign_off(round_, step) else "未签字"
+
+
+def _signed_list_text(round_: Round, results: ResultSet, signed_on: date) -> str:
+    """Say how far the signed paper covers these results: it may still cover the stars, but no longer the scores."""
+    if has_outdated_signature(round_, results):
+        return "签字以后有改动，未重新签字"
+    if is_computed_after_signing(round_, results):
+        return f"星级已签字，{day(signed_on)}；此后重新计算过，星级未变，得分未重新签字"
+    return f"已签字，{day(signed_on)}"

@@ -2,7 +2,7 @@
 
 from datetime import date, datetime
 
-from sqlalchemy import func, select
+from sqlalchemy import Select, func, select
 
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.lines import lines_of
@@ -60,12 +60,21 @@ def has_outdated_signature(round_: Round, results: ResultSet | None) -> bool:
     return bool(round_.signed_on and results and results.number != round_.signed_number)
 
 
+def is_computed_after_signing(round_: Round, results: ResultSet) -> bool:
+    """Return whether these results are newer than the signed paper. The list stays signed while no star changes."""
+    signed_at = db.session.scalar(_signing_moment(round_))
+    return signed_at is not None and results.made_at > signed_at
+
+
+def _signing_moment(round_: Round) -> Select[datetime]:
+    """Select from the log when the last signature was registered. The round has only the day on the paper."""
+    return select(func.max(Entry.at)).filter_by(act="round.signed", ref_kind="round", ref_id=round_.id)
+
+
 def changes_since_signing(round_: Round, results: ResultSet) -> list[str]:
     """Describe each station whose star is no longer that of the signed list: 东一服务站由四星变为五星."""
-    # The round has only the day on the paper. The log has the moment at which the signature was registered.
-    signings = select(func.max(Entry.at)).filter_by(act="round.signed", ref_kind="round", ref_id=round_.id)
     signed = select(Decision.station_id, Decision.decided_star).join(Station).order_by(Decision.number)
-    signed = signed.where(Station.round_id == round_.id, Decision.at <= signings.scalar_subquery())
+    signed = signed.where(Station.round_id == round_.id, Decision.at <= _signing_moment(round_).scalar_subquery())
     signed_stars = dict(db.session.execute(signed).all())
     changes = []
     for line in lines_of(results):
