@@ -82,6 +82,16 @@ def test_values_that_nobody_entered_are_empty_cells_with_a_note(ids, visitor):
     assert "实到0人次" not in words
 
 
+def test_meetings_of_a_year_that_is_left_out_are_empty_on_both_sheets(ids, visitor):
+    lin = visitor("lin")
+    heads = ("主题党日（次）", "支部党员大会（次）", "党员大会应到人次", "党员大会实到人次")
+    rows, _ = table_of(lin.client.get(f"/meetings/books/1/figures.xlsx?year={YEAR}"), 0)
+    assert [rows["东一"][head] for head in heads] == [None] * 4
+    assert [rows["西一"][head] for head in heads] == [1, 0, 0, 0]  # it owed a 党员大会
+    rows, _ = table_of(lin.client.get(f"/meetings/books/1/figures.xlsx?year={YEAR - 1}"), 0)
+    assert [rows["合计"][head] for head in heads] == [None] * 4
+
+
 def test_branch_without_a_register_has_no_count_of_members(ids, visitor, in_db):
     in_db(lambda: create_unit(UnitKind.COOPERATIVE_BRANCH, "新一支部", "新一", unit("樵东村")).id)
     rows, notes = table_of(visitor("lin").client.get(f"/meetings/books/1/figures.xlsx?year={YEAR + 1}"), 0)
