@@ -166,3 +166,14 @@ def test_full_disk_keeps_three_backups_that_restore_besides_a_rotten_one(context
     with pytest.raises(BackupFault, match="磁盘空间不够"):
         create_backup()
     assert all(backup.folder.exists() for backup in backups)
+
+
+@pytest.mark.parametrize("name", ["manifest.json", "database"])
+def test_doctor_does_not_approve_a_newest_backup_whose_database_differs_from_its_manifest(backup, run, name):
+    (database,) = backup.folder.glob("database.*")
+    digest = manifest.manifest_entry(database)["sha256"]
+    (path,) = backup.folder.glob(f"{name}*")
+    path.write_bytes(path.read_bytes().replace(digest.encode(), digest[::-1].encode()) + b"\n")
+    output = run("doctor")[1]
+    assert f"[问题] 备份：最近一份 {backup.name} 不能用来恢复。备份里的 {database.name} 被改动过。请执行：" in output
+    assert "[正常] 备份：" not in output
