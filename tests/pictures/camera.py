@@ -17,7 +17,7 @@ ABOVE, BELOW = 130, 34
 GAP = 27
 #: Script that returns top and bottom of everything that a cut must not cross: texts, controls and images.
 UNCUT_SPANS = """() => {
-  const isShown = element => element.checkVisibility({visibilityProperty: true});
+  const isShown = element => !element.closest('.visually-hidden') && element.checkVisibility({visibilityProperty: true});
   const controls = [...document.querySelectorAll('button, .button, label, input, select, textarea, img, svg')];
   const rectangles = controls.filter(isShown).map(control => control.getBoundingClientRect());
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), range = document.createRange();

@@ -142,7 +142,8 @@ def _begin_round(browser: Browser, address: str, camera: Camera) -> None:
         control(page, "党建主题园区考评表").click()
         page.get_by_label("没有账号的评委，第 1 名").first.fill("杜春晖")
         start = page.get_by_role("button", name="开始评分")
-        camera.shoot("appraisal-3", control(page, "考评表预览"), control(page, "添加评委"), start)
+        stations = page.locator("fieldset[data-of=站点]").first
+        camera.shoot("appraisal-3", control(page, "考评表预览"), stations, control(page, "添加评委"), start)
         press(page, "开始评分")
         camera.shoot("appraisal-4", control(page, "制发评委条"))
 
