@@ -97,5 +97,6 @@ def test_press_does_not_confirm_a_summary_that_its_own_autosave_changed(walker, 
       button.click();
     }""")
     expect(feng.page.locator("#stated")).to_contain_text("罗耀祥")
+    expect(feng.page.locator("#notices")).to_contain_text("这几项都没有记入")  # a refusal cancels waiting presses
     press(feng, "都没有")
     assert house.ask(select(Meeting.chair_name)) == [""]
