@@ -6,6 +6,7 @@ from sqlalchemy import select
 
 from tests.journeys import quick_taps as places
 from tests.journeys.quick_taps import assert_same_as_reload, comes_to_rest, lose_response, opened, tap
+from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
 from xiqiao.meetings.models import Meeting
 
 PLACE, CHAIR, RECORDER = (f"#ask-{question} .offer" for question in ("place", "chair", "recorder"))
@@ -53,6 +54,7 @@ def test_forms_wait_while_a_redirect_loads_and_keep_what_is_typed(walker, house)
         first.get_by_role("button", name="保存").click()
         loading.evaluate("""form => document.addEventListener('xiqiao:leaving', () => Promise.resolve().then(() => {
           form.querySelector('[data-entry]').value = '15';
+          form.querySelector('[data-entry]').dispatchEvent(new Event('input', { bubbles: true }));
           form.querySelector('[type=submit]').click();
           sessionStorage.waited = form.querySelector('[type=submit]').getAttribute('aria-disabled');
         }))""")
@@ -60,7 +62,8 @@ def test_forms_wait_while_a_redirect_loads_and_keep_what_is_typed(walker, house)
     expect(gu.page.locator("section.item form")).to_have_count(1)
     expect(first.locator("[data-entry]")).to_have_value("15")
     assert gu.page.evaluate("sessionStorage.waited") == "true"
-    assert_same_as_reload(gu)
+    comes_to_rest(gu)
+    assert house.ask(select(SharedMark.entry).where(SharedMark.origin == SharedOrigin.COLLECTED)) == ["20"]
 
 
 def test_correction_after_a_press_is_quoted_when_its_form_is_gone(walker, house):
