@@ -92,6 +92,19 @@ def test_meetings_of_a_year_that_is_left_out_are_empty_on_both_sheets(ids, visit
     assert [rows["合计"][head] for head in heads] == [None] * 4
 
 
+def test_page_shows_a_dash_for_meetings_that_are_left_out(ids, visitor):
+    lin = visitor("lin")
+    words = lin.open(f"/meetings/books/{ids['东一']}?year={YEAR}").words
+    assert "三会一课 — 次 另有主题党日 — 次" in words
+    assert "应到 — 人次，实到 — 人次" in words
+    assert "会议交办任务 — 项已办结" in words
+    assert "主题党日 — — " in words
+    words = lin.open(f"/meetings/books/{ids['西一']}?year={YEAR}").words
+    assert "三会一课 0 次 另有主题党日 1 次" in words, "it owed a 党员大会"
+    assert re.search(r"东一 1 \d+ — — — — — — ", lin.open(f"/meetings/books/{ids['樵东村']}?year={YEAR}").words)
+    assert re.search(r"合计 \d+ \S+ — — — — — — ", lin.open(f"/meetings/books/1?year={YEAR - 1}").words)
+
+
 def test_branch_without_a_register_has_no_count_of_members(ids, visitor, in_db):
     in_db(lambda: create_unit(UnitKind.COOPERATIVE_BRANCH, "新一支部", "新一", unit("樵东村")).id)
     rows, notes = table_of(visitor("lin").client.get(f"/meetings/books/1/figures.xlsx?year={YEAR + 1}"), 0)

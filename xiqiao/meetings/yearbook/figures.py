@@ -53,11 +53,20 @@ class UnitFigures:
     grades: Counter[Grade] = field(default_factory=Counter)
     #: The other figures, by the names in `year_texts.COUNT_HEADS`, and counts of the records that lack one of them.
     counts: Counter[str] = field(default_factory=Counter)
+    #: Keys of the kinds of which a duty is counted, and of those of which a duty is left out.
+    counted_kinds: set[str] = field(default_factory=set)
+    omitted_kinds: set[str] = field(default_factory=set)
 
     @property
     def three_and_one(self) -> int:
         """Return the number of 三会一课."""
         return sum(self.meetings[key] for key in THREE_AND_ONE)
+
+    def held(self, *keys: str) -> int | None:
+        """Return the number of meetings of these kinds; None if there is none and all their duties are left out."""
+        if count := sum(self.meetings[key] for key in keys):
+            return count
+        return None if self.counted_kinds.isdisjoint(keys) and not self.omitted_kinds.isdisjoint(keys) else 0
 
     def entered(self, name: str) -> int | None:
         """Return one of the `counts`; None if it would be 0 only because nobody entered it."""
@@ -67,15 +76,25 @@ class UnitFigures:
         if name in _FROM_REGISTER:
             is_unknown = counts["branches"] and not counts["members"]
         elif name in ("tasks", "closed_tasks"):
-            is_unknown = counts["brief_records"] and not counts["full_records"]
+            is_unknown = not counts["full_records"] and (counts["brief_records"] or self.held(*MAIN_KINDS) is None)
+        elif name in ("expected", "present"):
+            is_unknown = counts[f"without_{name}"] or self.held(ATTENDED_KIND) is None
         else:
-            is_unknown = counts[f"without_{name}"] > 0
+            is_unknown = False
         return None if is_unknown else 0
 
     def shown(self, name: str) -> str:
         """Return `entered` as text for a page, with a dash for an unknown figure."""
-        count = self.entered(name)
-        return "—" if count is None else str(count)
+        return _or_dash(self.entered(name))
+
+    def held_text(self, *keys: str) -> str:
+        """Return `held` as text for a page. A kind that is not owed gets a dash too, if all others are left out."""
+        count = self.held(*keys)
+        return _or_dash(None if count == 0 and self.held(*MAIN_KINDS) is None else count)
+
+    @property
+    def three_and_one_text(self) -> str:
+        return self.held_text(*THREE_AND_ONE)
 
     @property
     def attendance_text(self) -> str:
@@ -84,12 +103,18 @@ class UnitFigures:
         return f"{round(100 * self.counts['paired_present'] / expected, 1):g}%" if expected else "—"
 
 
+def _or_dash(count: int | None) -> str:
+    return "—" if count is None else str(count)
+
+
 def sum_of(rows: Iterable["UnitRow"]) -> UnitFigures:
     total = UnitFigures()
     for row in rows:
         total.meetings.update(row.figures.meetings)
         total.grades.update(row.figures.grades)
         total.counts.update(row.figures.counts)
+        total.counted_kinds |= row.figures.counted_kinds
+        total.omitted_kinds |= row.figures.omitted_kinds
     return total
 
 
@@ -115,6 +140,7 @@ class YearFigures:
         #: Records with a kind for which too few people came. They count here as little as for duties.
         self.too_few = kinds_with_too_few([unit.path], year_of(date(year, 1, 1)))
         figures = self._read_figures()
+        self._add_kinds_of_duties(figures)
         #: A row for each branch, and for each other unit that has figures of its own.
         self.rows = [UnitRow(self.units[key], row) for key, row in figures.items()]
         self.rows.sort(key=lambda row: path_order(row.unit.path))
@@ -175,6 +201,15 @@ class YearFigures:
             if branch_id is not None and branch_id in self.units:
                 row_of(branch_id).counts[name] += count
         return figures
+
+    def _add_kinds_of_duties(self, figures: Mapping[int, UnitFigures]) -> None:
+        board = board_of([self.unit.path], year_of(self.last_day))
+        for duty in board.duties:
+            if not duty.why_not and (row_id := self.row_ids[duty.debtor.unit_id]) in figures:
+                figures[row_id].counted_kinds |= {duty.rule.kind_key}
+        for duty in board.omitted:
+            if (row_id := self.row_ids[duty.debtor.unit_id]) in figures:
+                figures[row_id].omitted_kinds |= {duty.rule.kind_key}
 
 
 def _kinds_counted_in(year: int) -> Select[str, date]:

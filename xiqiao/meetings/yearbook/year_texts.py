@@ -1,16 +1,14 @@
 """年度情况 as a paragraph for the 述职, and as a workbook. Both only repeat the figures."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from xiqiao.core.display.formatting import day
 from xiqiao.imports.exports.workbooks import Sheet, Value, write_workbook
 from xiqiao.meetings.votes.models import Grade
 from xiqiao.meetings.yearbook.figures import (
     ATTENDED_KIND,
-    KindLine,
     UnitFigures,
     YearFigures,
-    kind_lines_by_unit,
     omitted_duties_text,
     too_few_text,
     ungraded_text,
@@ -92,30 +90,18 @@ def year_workbook(figures: YearFigures) -> bytes:
     A second sheet compares what each branch owed and held.
     """
     kind_keys = figures.kind_keys
-    lines_by_unit = kind_lines_by_unit(figures, figures.today)
 
-    def cells(row: UnitFigures, lines: Sequence[KindLine]) -> dict[str, Value]:
-        # A kind without a record is unknown if all its duties were left out, as on the second sheet.
-        left_out = {line.key for line in lines if line.omitted} - {line.key for line in lines if line.owed}
-        unknown = {key for key in left_out if not row.meetings[key]}
-        if ATTENDED_KIND in unknown:
-            unknown |= {"expected", "present"}
-        counts = [(head, None if name in unknown else row.entered(name)) for name, head in COUNT_HEADS.items()]
-        meetings = [
-            (f"{figures.kind_names[key]}（次）", None if key in unknown else row.meetings[key]) for key in kind_keys
-        ]
+    def cells(row: UnitFigures) -> dict[str, Value]:
+        counts = [(head, row.entered(name)) for name, head in COUNT_HEADS.items()]
+        meetings = [(f"{figures.kind_names[key]}（次）", row.held(key)) for key in kind_keys]
         grades = [(f"评议{grade.label}", row.grades[grade] if row.grades else None) for grade in Grade]
         return dict([*counts[:2], *meetings, *counts[2:], *grades])
 
     rows = [
-        [
-            figures.units.get(unit.parent_id or 0, unit).short_name,
-            unit.short_name,
-            *cells(row, lines_by_unit[unit.id]).values(),
-        ]
+        [figures.units.get(unit.parent_id or 0, unit).short_name, unit.short_name, *cells(row).values()]
         for unit, row in figures.rows
     ]
-    total = cells(figures.total, [line for lines in lines_by_unit.values() for line in lines])
+    total = cells(figures.total)
     notes = (
         "空格是没有登记，不是 0。不设支委会、党小组的支部不开这两种会，各支部的应开次数见“应开和已开”。",
         omitted_duties_text(figures),
