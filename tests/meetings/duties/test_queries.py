@@ -59,7 +59,9 @@ def test_meetings_held_before_the_system_was_in_use_are_counted_but_not_required
     assert {duty.period.label_in_year for duty in late} == {"11月", "12月", "第4季度", "全年"}
     assert [duty.is_met for duty in counted(found, "party_day")] == [True, False, False]
     assert [finding.why_not for _, (finding,) in found.uncounted(WHOLE)] == ["还没有定稿，定稿以后才计。"]
-    assert completion_by_unit(PARTY_DAY, [branch], WHOLE.since, WHOLE.until)[branch.id][:2] == (1, 3)
+    held_count, owed_count, evidence = completion_by_unit(PARTY_DAY, [branch], WHOLE.since, WHOLE.until)[branch.id]
+    assert (held_count, owed_count) == (1, 3)
+    assert evidence[3:] == ("未计入应开（使用本系统以前，没有记录）：1 个支部的主题党日 9 次",)
 
 
 def test_party_group_has_duties_once_its_branch_is_enabled():
