@@ -74,11 +74,11 @@ class UnitFigures:
         if counts[name]:
             return counts[name]
         if name in _FROM_REGISTER:
-            is_unknown = counts["branches"] and not counts["members"]
+            is_unknown = counts["branches"] > 0 and not counts["members"]
         elif name in ("tasks", "closed_tasks"):
-            is_unknown = not counts["full_records"] and (counts["brief_records"] or self.held(*MAIN_KINDS) is None)
+            is_unknown = not counts["full_records"] and (counts["brief_records"] > 0 or self.held(*MAIN_KINDS) is None)
         elif name in ("expected", "present"):
-            is_unknown = counts[f"without_{name}"] or self.held(ATTENDED_KIND) is None
+            is_unknown = counts[f"without_{name}"] > 0 or self.held(ATTENDED_KIND) is None
         else:
             is_unknown = False
         return None if is_unknown else 0
