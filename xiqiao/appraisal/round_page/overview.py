@@ -24,7 +24,7 @@ from xiqiao.core.display.formatting import day, moment
 from xiqiao.imports.exports.workbooks import Sheet, Value, write_workbook
 
 _HOW_COUNTED = (
-    "评委打分的项是计入的评委的平均分，统一录入的项是录入的分。"
+    "评委打分的项是计入的评委的平均分，其余的项是录入或由系统提取的分。"
     "各项按考评表的分值，保留两位小数；有折算、权重或不适用的，得分不等于各项直接相加。"
     f"计入的评委不到 {LEAST_JUDGES} 名的，不列评委的平均分。原星级空着的，系统里没有以前的星级。按村（社区）顺序排列。"
 )
