@@ -68,6 +68,10 @@ class UnitFigures:
             return count
         return None if self.counted_kinds.isdisjoint(keys) and not self.omitted_kinds.isdisjoint(keys) else 0
 
+    @property
+    def _is_all_left_out(self) -> bool:
+        return self.counted_kinds.isdisjoint(MAIN_KINDS) and self.held(*MAIN_KINDS) is None
+
     def entered(self, name: str) -> int | None:
         """Return one of the `counts`; None if it would be 0 only because nobody entered it."""
         counts = self.counts
@@ -76,7 +80,7 @@ class UnitFigures:
         if name in _FROM_REGISTER:
             is_unknown = counts["branches"] > 0 and not counts["members"]
         elif name in ("tasks", "closed_tasks"):
-            is_unknown = not counts["full_records"] and (counts["brief_records"] > 0 or self.held(*MAIN_KINDS) is None)
+            is_unknown = not counts["full_records"] and (counts["brief_records"] > 0 or self._is_all_left_out)
         elif name in ("expected", "present"):
             is_unknown = counts[f"without_{name}"] > 0 or self.held(ATTENDED_KIND) is None
         else:
@@ -90,7 +94,12 @@ class UnitFigures:
     def held_text(self, *keys: str) -> str:
         """Return `held` as text for a page. A kind that is not owed gets a dash too, if all others are left out."""
         count = self.held(*keys)
-        return _or_dash(None if count == 0 and self.held(*MAIN_KINDS) is None else count)
+        return _or_dash(None if count == 0 and self._is_all_left_out else count)
+
+    def page_cells(self, keys: Iterable[str]) -> list[str]:
+        """Return the row of the page's table of units, with the meetings of these kinds in its middle."""
+        before = [self.shown("branches"), self.shown("members")]
+        return [*before, *map(self.held_text, keys), self.shown("admitted"), self.shown("confirmed")]
 
     @property
     def three_and_one_text(self) -> str:
