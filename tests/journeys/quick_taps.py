@@ -27,10 +27,8 @@ TEXT = """在祠堂召开，温家兴主持，冯月好记录。潘秀珍因病�
 由何炳坤负责联系施工队，1月15日前完成。
 由麦小苗负责张榜公布，1月20日前完成。"""
 #: The texts and ticks of the page, without messages. Their order is ignored: answered rows stay until a reload.
-#: The offer to restore a draft is left out too. It comes from the device's store, some time after the page has loaded.
 SHOWN = """() => [...document.querySelectorAll('#main h1, #main h2, #main b, #main p, #main li, #main button')]
   .filter(part => !part.closest('noscript, #notices, [data-state], [data-draft-line], [data-wanted], .press-note'))
-  .filter(part => !part.closest('.notice')?.textContent.includes('未提交的草稿'))
   .map(part => part.textContent.replace(/\\s+/g, '')).filter(Boolean)
   .concat([...document.querySelectorAll('#main :checked')].map(box => box.id))"""
 
