@@ -102,8 +102,8 @@ class UnitFigures:
         return [*before, *map(self.held_text, keys), self.shown("admitted"), self.shown("confirmed")]
 
     @property
-    def three_and_one_text(self) -> str:
-        return self.held_text(*THREE_AND_ONE)
+    def three_and_one_held(self) -> int | None:
+        return self.held(*THREE_AND_ONE)
 
     @property
     def attendance_text(self) -> str:
