@@ -1,5 +1,8 @@
 """Settings are read strictly: what is not understood stops the start, with a sentence."""
 
+import runpy
+from contextlib import nullcontext
+
 import pytest
 
 from xiqiao import config
@@ -110,3 +113,15 @@ def test_instance_folder_defaults_to_the_checkout_or_the_home_folder(tmp_path, m
     monkeypatch.setattr(config, "ROOT", config.INSTALLED)
     assert instance_folder({}) == tmp_path / "xiqiao-instance"
     assert instance_folder({"XIQIAO_INSTANCE": "/srv/xiqiao"}).as_posix() == "/srv/xiqiao"
+
+
+@pytest.mark.parametrize("server", ["", "gunicorn/23.0.0"])
+def test_wsgi_without_an_instance_names_the_command_and_creates_nothing(tmp_path, monkeypatch, capsys, server):
+    monkeypatch.setenv("XIQIAO_INSTANCE", str(tmp_path))
+    monkeypatch.setenv("SERVER_SOFTWARE", server)
+    monkeypatch.setattr("xiqiao.launch.collector.loading_program", nullcontext)  # it would change this process
+    with pytest.raises(SystemExit) as stop:
+        runpy.run_path(str(ROOT / "wsgi.py"))
+    message = capsys.readouterr().err if server else stop.value.code  # a text as the code means status 1
+    assert "run this once: make run or xiqiao run" in message
+    assert (stop.value.code == 3, list(tmp_path.iterdir())) == (bool(server), [])

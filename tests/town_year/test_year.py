@@ -1,4 +1,4 @@
-"""A 街道's first year, from an empty installation and by the Chinese manuals alone. `pytest -s` prints the clicks.
+"""A 街道's first year, from an empty installation and by the Chinese manuals alone. `make smoke` prints its stages.
 
 If it fails, mend the product or the manual. Never give a field a value that no manual asks for.
 """

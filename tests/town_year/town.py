@@ -40,13 +40,14 @@ class Town:
 
     @contextmanager
     def part(self, title, *, month, day, hour=9):
-        """Move the clock on to a part of the story, and print its clicks."""
+        """Move the clock on to a part of the story, and print its title and then its clicks."""
+        print(f"{title} ... ", end="", flush=True)
         stop_clock(self.monkeypatch, datetime(YEAR, month, day, hour, tzinfo=SHANGHAI))
         if self.servers:
             self.work()
         self.clicks = 0
         yield
-        print(f"{self.clicks:4} clicks: {title}")
+        print(f"ok, {self.clicks} clicks", flush=True)
 
     def command(self, line):
         """Run `xiqiao …` in a process of its own, and return what it printed."""
