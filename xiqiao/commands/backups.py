@@ -7,7 +7,7 @@ from flask.cli import AppGroup
 
 from xiqiao.commands.exits import exit_on_backup_fault, fail
 from xiqiao.config import instance_folder
-from xiqiao.operations.backups.actions import backups_fault, create_backup, find_backup, list_backups
+from xiqiao.operations.backups.actions import backups_fault, create_backup, damaged_backups, find_backup, list_backups
 from xiqiao.operations.backups.restore import drill, record_drill, restore
 from xiqiao.operations.command_lines import command_line
 from xiqiao.operations.schema import why_not_started
@@ -29,8 +29,12 @@ def backup_list() -> None:
         click.echo(fault)
     elif not backups:
         click.echo(f"{settings().backups} 里没有备份。从别处拿来的，把整个备份文件夹放到这里。")
+        if not settings().backup_folder:
+            click.echo("在备份盘上的不用拷过来：在 config.toml 里写好 backup_folder，再执行一次。", err=True)
     for backup in backups:
         click.echo(f"{backup.name}  {backup.octets / (1 << 20):.1f} MB  日志 {backup.summary.head['seq']} 条")
+    if not fault and (names := damaged_backups(backups)):
+        click.echo(f"清单缺少或坏了，不能用来恢复：{'、'.join(names)}", err=True)
 
 
 @backup_group.command("drill", help="演练：恢复到临时位置，核对行数和审计链头。")

@@ -22,13 +22,14 @@ class BackupFault(Exception):
     """A backup cannot be made or used. The message is a Chinese sentence for the administrator."""
 
 
-def refuse_without_room(folder: Path, octets: int, purpose: str) -> None:
+def refuse_without_room(folder: Path, octets: int, purpose: str, advice: str = "") -> None:
     """Raise BackupFault if the disk of this folder lacks the room."""
     free = shutil.disk_usage(folder).free
     if octets + RESERVE > free:
         raise BackupFault(
             f"磁盘空间不够：{purpose}需要 {(octets + RESERVE) / MEGABYTE:.0f} MB，"
-            f"{folder} 所在的磁盘只剩 {free / MEGABYTE:.0f} MB。请先清理磁盘。"
+            f"{folder} 所在的磁盘只剩 {free / MEGABYTE:.0f} MB。"
+            f"备份请留着；请换一块大的盘，或者移走与本系统无关的文件。{advice}"
         )
 
 

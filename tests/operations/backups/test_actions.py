@@ -147,8 +147,9 @@ def test_incomplete_backup_is_neither_listed_nor_drilled(run, backup, settings):
     (damaged / "manifest.json").write_text('{"made_at"', "utf-8")
     code, output = run("backup", "list")
     assert code == 0
-    assert output.count("\n") == 1
-    assert backup.name in output
+    listed, warning = output.splitlines()
+    assert backup.name in listed
+    assert warning == "清单缺少或坏了，不能用来恢复：2020-01-01-000000"
     assert run("backup", "drill", ".part-abc")[0] == 1
     assert run("backup", "drill", "../backups/" + backup.name)[0] == 1
     assert "缺少清单" in run("doctor")[1]

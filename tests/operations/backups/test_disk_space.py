@@ -37,6 +37,7 @@ def test_backup_and_restore_are_refused_early_without_disk_space(run, backup, se
     for command, sentence in ((("create",), "备份需要"), (("restore", backup.name, "--yes"), "没有改动现有数据。")):
         code, output = run("backup", *command)
         assert (code, "磁盘空间不够：" in output, "只剩 15 MB" in output, sentence in output) == (1, True, True, True)
+        assert ("备份请留着" in output, "清理" in output, "移到备份盘" in output) == (True, False, "restore" in command)
         assert [*settings.backups.iterdir()] == [backup.folder]
         assert not left_in(settings)
 

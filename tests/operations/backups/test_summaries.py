@@ -132,7 +132,22 @@ def test_doctor_and_drill_notice_a_rotten_manifest_and_correct_the_list(backup, 
     assert backup.name in run("backup", "list")[1]
     output = run(*command)[1]
     assert (sentence in output, "最近一份：" in output) == (True, False)
-    assert backup.name not in run("backup", "list")[1]
+    assert backup.name not in run("backup", "list")[1].split()
+
+
+@pytest.mark.parametrize("is_cached", [False, True])
+def test_damaged_head_in_one_manifest_leaves_the_others_listed(backup, in_db, run, visitor, monkeypatch, is_cached):
+    intact = in_db(create_backup)
+    path = backup.folder / "manifest.json"
+    path.write_text(path.read_text("utf-8").replace('"seq"', '"sep"'), "utf-8")
+    if is_cached:
+        with monkeypatch.context() as earlier_release:
+            earlier_release.setattr(manifest, "is_head", bool)
+            in_db(list_backups)
+    code, output = run("backup", "list")
+    listed, warning = output.splitlines()
+    assert (code, listed.split()[0], warning) == (0, intact.name, f"清单缺少或坏了，不能用来恢复：{backup.name}")
+    assert intact.name in visitor("axi").open("/system")
 
 
 def test_listed_backup_with_a_rotten_manifest_fails_its_drill(context, backup, rot):

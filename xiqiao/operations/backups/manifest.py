@@ -125,10 +125,16 @@ def _read_manifest(folder: Path) -> dict[str, Any] | None:
     """Return the manifest; None unless it has all keys, a head, and a time with a zone. Raises OSError."""
     try:
         manifest: dict[str, Any] = json.loads((folder / MANIFEST).read_text("utf-8"))
-        is_complete = manifest.keys() >= MANIFEST_KEYS and manifest["head"] and isinstance(manifest["contents"], dict)
+        has_keys = manifest.keys() >= MANIFEST_KEYS
+        is_complete = has_keys and is_head(manifest["head"]) and isinstance(manifest["contents"], dict)
         return manifest if is_complete and datetime.fromisoformat(manifest["made_at"]).tzinfo else None
     except (ValueError, AttributeError, TypeError):  # no JSON, or JSON of another shape
         return None
+
+
+def is_head(value: object) -> bool:
+    """Return whether a manifest's value has the form of the audit log's head. No other can pass a restore."""
+    return isinstance(value, dict) and value.keys() == {"seq", "hash"}
 
 
 def _octets_in(manifest: dict[str, Any]) -> int:

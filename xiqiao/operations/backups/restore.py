@@ -23,6 +23,7 @@ from xiqiao.operations.backups.attachments import (
 from xiqiao.operations.backups.checks import checked_database
 from xiqiao.operations.backups.copy_lock import copying
 from xiqiao.operations.backups.databases import SQLITE_COPY, refuse_if_in_use
+from xiqiao.operations.backups.folder import is_on_our_disk
 from xiqiao.operations.backups.manifest import Backup
 from xiqiao.operations.backups.replacing import replace_database
 from xiqiao.operations.faults import FAULTS, BackupFault, as_backup_fault, refuse_without_room
@@ -99,7 +100,8 @@ def restore(backup: Backup, report: Callable[[str], None] = lambda sentence: Non
         # PostgreSQL keeps its data elsewhere, so only a SQLite file needs room here.
         database_files = [backup.folder / SQLITE_COPY] if settings().is_sqlite else []
         octets = sum(path.stat().st_size for path in (*database_files, *files))
-        refuse_without_room(settings().instance, octets, "恢复")
+        advice = "这份备份就在数据盘上：也可以把它移到备份盘，在 config.toml 里写好 backup_folder，再恢复。"
+        refuse_without_room(settings().instance, octets, "恢复", advice if is_on_our_disk(backup.folder) else "")
         restore_files(files)  # before the rows that need them
         former_database = replace_database(backup.folder, copy)
     _record_outcome(lambda: audit_log("backup.restored", by=None, name=backup.name))

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from xiqiao.files.disk import PART, gone_afterwards
-from xiqiao.operations.backups.manifest import MANIFEST, Backup, BackupSummary, read_summary
+from xiqiao.operations.backups.manifest import MANIFEST, Backup, BackupSummary, is_head, read_summary
 from xiqiao.operations.settings import settings
 
 #: The file's first line is the SHA-256 of the rest, which is JSON.
@@ -36,8 +36,9 @@ def summarised_backups(folders: Iterable[Path], *, reread: bool) -> list[Backup]
             entries[str(folder)] = entry
     if entries != cached:
         _write_cache(entries)
-    summaries = {folder: entry["summary"] for folder, entry in entries.items() if entry["summary"]}
-    return [Backup(Path(folder), summary=_from_json(summary)) for folder, summary in summaries.items()]
+    summaries = {folder: _from_json(entry["summary"]) for folder, entry in entries.items() if entry["summary"]}
+    # An earlier release may have cached a damaged head.
+    return [Backup(Path(folder), summary=summary) for folder, summary in summaries.items() if is_head(summary.head)]
 
 
 def _as_json(summary: BackupSummary) -> list[Any]:
