@@ -31,7 +31,14 @@ TARGET = ROOT / "dist/xiqiao-offline"
 #: The parts of the project that an archive holds.
 PROGRAM = ("xiqiao", "templates", "static", "tools", "docs", "wsgi.py", "vendor.lock", "requirements.txt")
 #: Files that people need without unpacking anything.
-LOOSE_FILES = ("docs/operations.zh-CN.md", "docs/operations.md", "tools/recount.py", "tools/verify_ledger.py")
+LOOSE_FILES = (
+    "docs/operations.zh-CN.md",
+    "docs/operations.md",
+    "docs/upgrading.zh-CN.md",
+    "docs/upgrading.md",
+    "tools/recount.py",
+    "tools/verify_ledger.py",
+)
 #: Commands in `.venv/bin` on Linux, with their arguments to Python.
 COMMANDS = {
     "xiqiao": """-c 'from xiqiao.cli import main; main(prog_name="xiqiao")'""",

@@ -69,6 +69,12 @@ def test_download_uses_the_mirror_and_refuses_a_wrong_hash(bundle, tmp_path, mon
         interpreter.downloaded({**package, "sha256": "0" * 64})
 
 
+def test_server_manuals_and_upgrade_notes_can_be_read_before_unpacking(bundle, tmp_path):
+    bundle.copy_loose_files(ROOT, tmp_path, "1")
+    pages = {path.stem for path in (tmp_path / "docs").iterdir()}
+    assert pages == {"operations", "operations.zh-CN", "upgrading", "upgrading.zh-CN"}
+
+
 def test_batch_files_are_written_in_gbk_with_crlf(bundle, tmp_path):
     bundle.copy_loose_files(ROOT, tmp_path, "1")
     text = (tmp_path / "xiqiao.cmd").read_bytes().decode("gbk")
