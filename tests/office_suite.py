@@ -13,6 +13,8 @@ from pathlib import Path
 import pytest
 from openpyxl import Workbook, load_workbook
 
+from tests.engines import scratch
+
 MISSING = "没有 LibreOffice：apt-get install libreoffice-calc libreoffice-writer"
 
 
@@ -27,6 +29,7 @@ def converted(files: Mapping[str, bytes], to: str) -> dict[str, bytes]:
         if os.environ.get("CI") == "true":
             pytest.fail(MISSING)
         pytest.skip(MISSING)
+    profile = scratch() / f"libreoffice-{os.getpid()}"  # kept, since LibreOffice restarts after creating one
     with tempfile.TemporaryDirectory() as folder:
         given, made = Path(folder, "given"), Path(folder, "made")
         given.mkdir()
@@ -35,7 +38,7 @@ def converted(files: Mapping[str, bytes], to: str) -> dict[str, bytes]:
         command = [
             program,
             "--headless",
-            f"-env:UserInstallation=file://{folder}/profile",
+            f"-env:UserInstallation={profile.as_uri()}",
             "--convert-to",
             to,
             "--outdir",

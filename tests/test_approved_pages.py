@@ -25,7 +25,6 @@ from tests.visitor import Visitor
 from xiqiao.core import clock
 from xiqiao.core.db import db
 from xiqiao.demo.installing import install
-from xiqiao.operations.schema import migrate
 from xiqiao.organisation import data_sources
 
 APPROVED = Path(__file__).with_name("approved")
@@ -44,9 +43,8 @@ def demonstration():
         stop_clock(patch, datetime(2026, 6, 17, 2, 0, tzinfo=UTC))
         patch.setattr(secrets, "SystemRandom", lambda: Random(0))  # letters of judges
         patch.setattr(data_sources, "_sources", {})  # without those of other tests
-        with engines.running(engines.new_settings()) as app:
+        with engines.served(engines.migrated()) as app:
             with app.app_context():
-                migrate()
                 install(clock.now(), size=0)
                 db.engine.dispose()
             yield app

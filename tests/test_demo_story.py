@@ -50,7 +50,7 @@ DAYS = (date(2027, 1, 1), date(2027, 2, 10), date(2027, 7, 1), date(2028, 10, 3)
 @pytest.mark.parametrize("day", DAYS, ids=str)
 def test_demo_story_is_consistent_on_each_sample_date(day, monkeypatch):
     stop_clock(monkeypatch, at_hour(day, 10))
-    check_story(engines.empty("sqlite"))
+    check_story(engines.migrated())
 
 
 @pytest.mark.parametrize("engine", ["postgresql"], indirect=True)

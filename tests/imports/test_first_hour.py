@@ -15,7 +15,6 @@ from xiqiao.core.roles import Role
 from xiqiao.members.posts.holders import posts_held
 from xiqiao.operations.administrators import first_slips
 from xiqiao.operations.installation import add_installation
-from xiqiao.operations.schema import migrate
 from xiqiao.organisation.queries import town
 
 #: Full names alone, the village behind its branch, and the town's own row among them.
@@ -26,9 +25,8 @@ POSTS = book("党支部 书记 任职日期|东二 陆阿金 2025-3-1")
 @pytest.fixture
 def new_app():
     """An installation that holds nothing but the town's committee, its clerk and the slips of its administrators."""
-    with engines.running(engines.new_settings()) as app:
+    with engines.served(engines.migrated()) as app:
         with app.app_context():
-            migrate()
             add_installation(demo=False, at=now())
             db.session.commit()
             first_slips(now())

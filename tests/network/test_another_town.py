@@ -21,7 +21,6 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.operations.administrators import first_slips
 from xiqiao.operations.installation import add_installation
-from xiqiao.operations.schema import migrate
 from xiqiao.organisation.queries import all_units
 from xiqiao.rulebook.definitions import definitions
 
@@ -65,9 +64,8 @@ def slips():
 
 @pytest.fixture
 def app(slips):
-    with engines.running(engines.new_settings()) as app:
+    with engines.served(engines.migrated()) as app:
         with app.app_context():
-            migrate()
             add_installation(demo=False, at=now())
             slips += first_slips(now())
         yield app

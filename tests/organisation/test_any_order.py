@@ -17,7 +17,6 @@ from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Fact, Member
 from xiqiao.operations.administrators import first_slips
 from xiqiao.operations.installation import add_installation
-from xiqiao.operations.schema import migrate
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
 from xiqiao.resources.models import Place
@@ -33,9 +32,8 @@ STEPS = {
 
 @pytest.fixture
 def app():
-    with engines.running(engines.new_settings()) as app:
+    with engines.served(engines.migrated()) as app:
         with app.app_context():
-            migrate()
             add_installation(demo=False, at=now())
             first_slips(now())
             clerk = open_account("zhou", "周小敏", unit=town(), by=None, at=now())

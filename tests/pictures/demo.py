@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -12,6 +13,7 @@ import time_machine
 from playwright.sync_api import Browser, Page
 
 from tests.clock import BROWSER_SCRIPT
+from tests.engines import once, scratch
 from tests.ports import free_port
 from xiqiao.config import ROOT
 from xiqiao.home.manuals.library import PICTURE_DENSITY
@@ -24,17 +26,31 @@ PUBLIC_URL = "https://huodong.example/"
 
 @contextmanager
 def demonstration() -> Iterator[str]:
-    """Start the default demonstration in a temporary folder, and yield the address that it prints."""
-    inherited = {name: value for name, value in os.environ.items() if name not in ("SIZE", "DEMO", "DATABASE_URL")}
+    """Start a copy of the default demonstration, which is built once in a run, and yield its address."""
     with tempfile.TemporaryDirectory() as folder:
-        environment = inherited | {"XIQIAO_INSTANCE": folder, "HOST": "127.0.0.1", "PORT": str(free_port())}
-        environment["XIQIAO_PUBLIC_URL"] = PUBLIC_URL
-        command = [sys.executable, "-m", "xiqiao.launch"]
-        with subprocess.Popen(command, cwd=ROOT, env=environment, stdout=subprocess.PIPE, encoding="utf-8") as launcher:
-            try:
-                yield next(line for line in launcher.stdout if "Demonstration ready" in line).split()[-1]
-            finally:
-                launcher.terminate()
+        shutil.copytree(once("demonstration", _build), folder, dirs_exist_ok=True)
+        with _launched(folder) as address:
+            yield address
+
+
+def _build() -> str:
+    folder = tempfile.mkdtemp(dir=scratch())
+    with _launched(folder):
+        return folder
+
+
+@contextmanager
+def _launched(folder: str) -> Iterator[str]:
+    """Start the launcher as `make run` does, and yield the address that it prints once the demonstration is ready."""
+    inherited = {name: value for name, value in os.environ.items() if name not in ("SIZE", "DEMO", "DATABASE_URL")}
+    environment = inherited | {"XIQIAO_INSTANCE": folder, "HOST": "127.0.0.1", "PORT": str(free_port())}
+    environment["XIQIAO_PUBLIC_URL"] = PUBLIC_URL
+    command = [sys.executable, "-m", "xiqiao.launch"]
+    with subprocess.Popen(command, cwd=ROOT, env=environment, stdout=subprocess.PIPE, encoding="utf-8") as launcher:
+        try:
+            yield next(line for line in launcher.stdout if "Demonstration ready" in line).split()[-1]
+        finally:
+            launcher.terminate()
 
 
 @contextmanager

@@ -1,5 +1,3 @@
-from dataclasses import replace
-
 import pytest
 
 from tests import engines
@@ -13,7 +11,7 @@ def app(request, app):
     if getattr(request, "param", "") != "public":
         yield app
     else:
-        with engines.running(replace(engines.fresh("sqlite"), public=True)) as public_app:
+        with engines.served(engines.fresh("sqlite"), public=True) as public_app:
             yield public_app
 
 

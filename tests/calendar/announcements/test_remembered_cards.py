@@ -1,7 +1,6 @@
 """A phone that remembers a card answers from the link of a notice, on the intranet and on the public server."""
 
 import re
-from dataclasses import replace
 
 import pytest
 from sqlalchemy import select
@@ -28,7 +27,7 @@ def app(request, app):
     if request.param == "intranet":
         yield app
     else:
-        with engines.running(replace(engines.fresh("sqlite"), public=True)) as public_app:
+        with engines.served(engines.fresh("sqlite"), public=True) as public_app:
             yield public_app
 
 

@@ -20,7 +20,6 @@ from xiqiao.core.db import db
 from xiqiao.demo.installing import install
 from xiqiao.meetings.models import Task
 from xiqiao.members.models import Visit
-from xiqiao.operations.schema import migrate
 from xiqiao.resources.models import Route, Stop
 
 #: The office, a village's secretary, a branch's clerk, a member, and a leader of the town.
@@ -49,9 +48,8 @@ def pages_of_records():
 
 
 def test_disabled_features_leave_no_links_or_fields_on_any_page():
-    with engines.running(engines.new_settings()) as app:
+    with engines.served(engines.migrated()) as app:
         with app.app_context():
-            migrate()
             install(now(), size=0)
             starts = [*pages_of_records(), *SEARCHES]
         switch_off(app, *OPTIONAL)

@@ -23,7 +23,7 @@ UNCLEAR = "/imports/batches/2"
 @pytest.fixture(params=["fcb5072", "b6ae866", "d2018a6b"])
 def app(request, engine, monkeypatch):
     shift_clock(monkeypatch)
-    with engines.running(upgraded(request.param, engine)) as app:
+    with engines.served(upgraded(request.param, engine)) as app:
         yield app
 
 

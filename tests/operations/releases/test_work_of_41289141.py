@@ -49,7 +49,7 @@ CALLED_TO = {
 @pytest.fixture
 def app(engine, monkeypatch):
     shift_clock(monkeypatch)
-    with engines.running(upgraded("41289141", engine)) as app:
+    with engines.served(upgraded("41289141", engine)) as app:
         yield app
 
 

@@ -35,7 +35,7 @@ OPEN_VOTE_ADDRESS = "/meetings/2/proposals/0d59d0b93a3c3f439c5917bc14f5d6ed"
 @pytest.fixture
 def app(engine, monkeypatch):
     shift_clock(monkeypatch)
-    with engines.running(upgraded("6a6e9630", engine)) as app:
+    with engines.served(upgraded("6a6e9630", engine)) as app:
         yield app
 
 

@@ -36,7 +36,7 @@ PARTY_DAY = "/calendar/events/176"
 @pytest.fixture
 def app(engine, monkeypatch):
     shift_clock(monkeypatch)
-    with engines.running(upgraded("9b754487", engine)) as app:
+    with engines.served(upgraded("9b754487", engine)) as app:
         yield app
 
 

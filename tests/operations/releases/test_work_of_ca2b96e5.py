@@ -39,7 +39,7 @@ OPEN_TASK_ADDRESS = "/meetings/1/proposals/69a8748a1275307fad9a8518528eb42b"
 @pytest.fixture
 def app(engine, monkeypatch):
     shift_clock(monkeypatch)
-    with engines.running(upgraded("ca2b96e5", engine)) as app:
+    with engines.served(upgraded("ca2b96e5", engine)) as app:
         yield app
 
 

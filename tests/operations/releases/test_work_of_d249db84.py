@@ -29,7 +29,7 @@ YEARBOOK_DIGEST = "fe896f1e3c69de2c61c8d24d8648cfb1ff358cf7158586b18d9c9f76d6336
 @pytest.fixture
 def app(engine, monkeypatch):
     shift_clock(monkeypatch)
-    with engines.running(upgraded("d249db84", engine)) as app:
+    with engines.served(upgraded("d249db84", engine)) as app:
         yield app
 
 

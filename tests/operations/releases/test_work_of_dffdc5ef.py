@@ -37,7 +37,7 @@ BACKUP = "2026-12-27-100232"
 @pytest.fixture
 def app(engine, monkeypatch):
     shift_clock(monkeypatch)
-    with engines.running(upgraded("dffdc5ef", engine)) as app:
+    with engines.served(upgraded("dffdc5ef", engine)) as app:
         yield app
 
 

@@ -39,7 +39,7 @@ PROJECT = "穗丰市场停车场"
 @pytest.fixture
 def app(engine, monkeypatch):
     shift_clock(monkeypatch)
-    with engines.running(upgraded("e82fed49", engine)) as app:
+    with engines.served(upgraded("e82fed49", engine)) as app:
         yield app
 
 
