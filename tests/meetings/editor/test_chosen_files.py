@@ -12,6 +12,7 @@ from tests.files.samples import pdf, photograph
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import answered, begun
 from tests.meetings.helpers import loaded
+from tests.meetings.reading.word_files import packed, paragraph, run
 from xiqiao.core.clock import now, today
 from xiqiao.files import uploads
 from xiqiao.files.chosen import sweep_chosen, waiting_folder
@@ -127,3 +128,10 @@ def test_photographs_from_several_uploads_are_attached_without_duplicates(visito
     feng = Clerk(visitor("feng"), "/meetings/new").tick("支委会").press("开始记录", file=pages("red"))
     feng.press("读取原文", file=pages("green", "red")).press("开始记录", day="昨天", file=pages("blue", "green"))
     assert files(in_db) == [("red.jpg", None), ("green.jpg", None), ("blue.jpg", None)]
+
+
+def test_struck_words_are_announced_also_if_the_file_has_no_others(visitor):
+    for valid_words, status in (("", 422), ("1000元", 200)):
+        content = packed(paragraph(run("一千五", "<w:strike/>") + run(valid_words)))
+        page = begun(visitor, "", file=[(BytesIO(content), "慰问.docx")]).page
+        assert (page.status, "删除线" in page, "一千五" in page) == (status, True, False)

@@ -1,27 +1,11 @@
 """Numbers of lists in Word files, and the limit of their tags."""
 
-import io
-import zipfile
-
 import pytest
-from docx import Document
-from docx.oxml.ns import nsdecls
 
+from tests.meetings.reading.word_files import packed
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.reading import word_file
 from xiqiao.meetings.reading.word_file import MOST_TAGS, read_word_file
-
-
-def packed(body="", numbering=""):
-    parts = {
-        "word/document.xml": f"<w:document {nsdecls('w')}><w:body>{body}</w:body></w:document>",
-        "word/numbering.xml": f"<w:numbering {nsdecls('w')}>{numbering}</w:numbering>",
-    }
-    Document().save(blank := io.BytesIO())
-    with zipfile.ZipFile(blank) as old, zipfile.ZipFile(content := io.BytesIO(), "w") as new:
-        for name in old.namelist():
-            new.writestr(name, parts.get(name) or old.read(name))
-    return content.getvalue()
 
 
 def entry(list_id, depth=0):

@@ -63,7 +63,8 @@ def read_chosen_files(uploads: Sequence[FileStorage]) -> ChosenFiles:
 
 
 def _add_word_file(chosen: ChosenFiles, name: str, content: bytes) -> None:
-    text, pictures = read_word_file(content)
+    notices = list[str]()
+    text, pictures = read_word_file(content, warn=lambda notice: notices.append(f"{name} 里的{notice}"))
     count = len(pictures)
     if count > MOST_FILES:
         raise RuleBroken(f"{name}：有 {count} 张图片，一份记录最多 {MOST_FILES} 张。请删去一些再传。", "file")
@@ -71,7 +72,8 @@ def _add_word_file(chosen: ChosenFiles, name: str, content: bytes) -> None:
         _inspect_picture(picture, f"{PurePath(name).stem} 图{number}") for number, picture in enumerate(pictures, 1)
     ]
     if not (text or any(results)):
-        raise RuleBroken(NO_TEXT, "file")
+        raise RuleBroken("".join(notices) or NO_TEXT, "file")
+    chosen.warnings += notices
     chosen.texts.append(text)
     chosen.pictures += filter(None, results)
     if numbers := "、".join(str(number) for number, result in enumerate(results, 1) if result is None):

@@ -1,0 +1,259 @@
+"""Text of a Word document, with the marks of `formatted_text` for bold words and tables."""
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from itertools import groupby
+from operator import attrgetter
+from typing import Any, NamedTuple
+
+from xiqiao.meetings.reading.formatted_text import JOINED_ABOVE, JOINED_LEFT, LINE_BREAK, MOST_COLUMNS, TABLE, TABLE_END
+from xiqiao.meetings.reading.word_elements import (
+    ELEMENTS,
+    Omission,
+    Treatment,
+    child,
+    child_value,
+    content_elements,
+    has_descendant,
+    is_switched_on,
+    tag,
+)
+from xiqiao.meetings.reading.word_fields import check_box_text, field_text, form_field_text
+from xiqiao.meetings.reading.word_lists import BULLET, WordLists
+from xiqiao.meetings.reading.word_styles import Formatting, WordStyles, displayed_text
+from xiqiao.meetings.reading.word_symbols import PLACEHOLDER, symbol_text
+
+_CHARACTERS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
+_CHARACTER_CODE = re.compile("0*[0-9A-Fa-f]{1,5}")
+#: Elements of DrawingML and VML that draw something.
+_SHAPES = ("graphicData", "wsp", "graphicFrame", "shape", "rect", "roundrect", "oval", "polyline", "curve", "arc")
+#: The content of a shape that is read as text or as a picture, or judged as a shape of its own.
+_SHAPE_CONTENT = ("{*}txbxContent", "{*}linkedTxbx", "{*}textpath", "{*}blip", "{*}imagedata", "{*}wsp")
+
+
+class _Piece(NamedTuple):
+    """Part of a paragraph."""
+
+    text: str
+    is_bold: bool = False
+    #: A line of a text box, which is no part of the sentence in which it is anchored.
+    is_boxed: bool = False
+
+
+@dataclass
+class _Field:
+    instruction: list[str] = field(default_factory=list)
+    form_text: str = ""
+    #: A separator precedes the stored result, even an empty one.
+    has_separator: bool = False
+    has_result: bool = False
+
+
+def _local_name(element: Any) -> str:
+    return str(element.tag).rpartition("}")[2]
+
+
+def _is_rule(shape: Any) -> bool:
+    """Return whether a shape is a straight line, such as that below a letterhead."""
+    outline = next(shape.iter("{*}prstGeom"), None)
+    if outline is not None:
+        return outline.get("prst") in ("line", "straightConnector1")
+    return any(name.endswith(("}hr", "}connectortype")) for name in shape.attrib) or shape.get("type") == "#_x0000_t32"
+
+
+def _has_drop_cap_frame(paragraph: Any) -> bool:
+    frame = child(paragraph, "w:pPr", "w:framePr")
+    return frame is not None and frame.get(tag("w:dropCap")) in ("drop", "margin")
+
+
+def _is_drop_cap(paragraph: Any) -> bool:
+    following = paragraph.getnext() if _has_drop_cap_frame(paragraph) else None
+    return following is not None and following.tag == tag("w:p") and not _has_drop_cap_frame(following)
+
+
+def _marked_text(pieces: Iterable[_Piece]) -> str:
+    """Join the pieces. Each line of bold words gets its own marks."""
+    parts = []
+    for is_bold, group in groupby(pieces, attrgetter("is_bold")):
+        lines = "".join(piece.text for piece in group).replace("\t", " ").split("\n")
+        parts.append("\n".join(f"[粗]{line}[/粗]" if is_bold and line.strip() else line for line in lines))
+    return "".join(parts)
+
+
+class WordText:
+    """Reader of one document. Once its `lines` are read, `omissions` has what they lack."""
+
+    def __init__(self, document: Any) -> None:
+        self.document = document
+        self.omissions = set[Omission]()
+        self._styles = WordStyles(document)
+        self._lists = WordLists(document, self._styles, self.omissions)
+        self.counts = self._lists.counts
+        #: Fields that have begun and not ended, the innermost last.
+        self._fields = list[_Field]()
+        #: A drop cap (首字下沉) is a paragraph of its own, and waits here for the rest of its sentence.
+        self._drop_cap = list[_Piece]()
+
+    def lines(self, parent: Any = None, *, is_in_cell: bool = False) -> Iterator[str]:
+        for element in content_elements(self.document.element.body if parent is None else parent, self.omissions):
+            if element.tag == tag("w:p"):
+                yield from self._paragraph(element, is_in_cell=is_in_cell)
+            elif element.tag == tag("w:tbl"):
+                yield from self._table(element, is_in_cell=is_in_cell)
+            elif element.tag in (tag("w:tr"), tag("w:tc")):
+                yield from self.lines(element, is_in_cell=is_in_cell)
+            elif text := _marked_text(self._pieces([element], {}, is_in_cell=True)).strip():  # a stray run
+                yield from text.split("\n")
+
+    def _children(self, parent: Any, name: str, *, deleted_by: tuple[str, str]) -> Iterator[Any]:
+        """Yield the rows of a table or the cells of a row, without those of a tracked deletion."""
+        for element in content_elements(parent, self.omissions):
+            if element.tag != tag(name):
+                self.omissions.add(Omission.UNKNOWN)
+            elif child(element, *deleted_by) is None:
+                yield element
+
+    def _table(self, table: Any, *, is_in_cell: bool) -> Iterator[str]:
+        rows = {
+            row: list(self._children(row, "w:tc", deleted_by=("w:tcPr", "w:cellDel")))
+            for row in self._children(table, "w:tr", deleted_by=("w:trPr", "w:del"))
+        }
+        if all(len(cells) <= 1 for cells in rows.values()):  # only a frame
+            for cell in (cell for cells in rows.values() for cell in cells):
+                yield from self.lines(cell, is_in_cell=is_in_cell)
+        elif is_in_cell:
+            yield from self._nested_table(rows.values())
+        else:
+            yield TABLE
+            yield from (self._row(row, cells) for row, cells in rows.items())
+            yield TABLE_END
+
+    def _nested_table(self, rows: Iterable[list[Any]]) -> Iterator[str]:
+        """Return a table within a cell as lines. One with empty cells keeps its rows, so a tick keeps its column."""
+        texts = [[list(self.lines(cell, is_in_cell=True)) for cell in cells] for cells in rows]
+        if all(map(all, texts)):
+            return (line for row in texts for lines in row for line in lines)
+        return (" | ".join(map(" ".join, row)).strip() for row in texts if any(row))
+
+    def _row(self, row: Any, cells: Iterable[Any]) -> str:
+        texts = [""] * min(int(child_value(row, "w:trPr", "w:gridBefore") or 0), MOST_COLUMNS)
+        for cell in cells:
+            text = JOINED_ABOVE if cell.vMerge == "continue" else LINE_BREAK.join(self.lines(cell, is_in_cell=True))
+            texts += [text.replace("｜", "|"), *[JOINED_LEFT] * (min(cell.grid_span, MOST_COLUMNS) - 1)]
+        return "｜".join(texts) or "｜"  # an empty line would be no row
+
+    def _paragraph(self, paragraph: Any, *, is_in_cell: bool) -> list[str]:
+        if not (len(paragraph) or self._drop_cap):
+            return []
+        formatting = self._styles.of_paragraph(paragraph)
+        pieces = list(self._pieces(content_elements(paragraph, self.omissions), formatting, is_in_cell=is_in_cell))
+        pieces, self._drop_cap = self._drop_cap + pieces, []
+        if _is_drop_cap(paragraph):
+            self._drop_cap = pieces
+            return []
+        text = _marked_text(piece for piece in pieces if not piece.is_boxed).strip()
+        if "numId" in formatting and (text or not self._is_removed(paragraph, formatting)):
+            mark = self._lists.next_mark(formatting)
+            # A number may stand alone, as in the column 序号, but it goes with its struck-out words.
+            if text or (mark != BULLET and not "".join(run.text or "" for run in paragraph.iter(tag("w:t"))).strip()):
+                text = mark + text
+        lines = list(filter(None, map(str.strip, text.split("\n"))))
+        boxed_lines = [piece.text for piece in pieces if piece.is_boxed]
+        return boxed_lines + lines if pieces and pieces[0].is_boxed else lines + boxed_lines
+
+    def _is_removed(self, paragraph: Any, formatting: Formatting) -> bool:
+        """Return whether the paragraph mark is hidden or deleted, so that its list does not count it."""
+        properties = child(paragraph, "w:pPr")
+        is_hidden = bool(self._styles.of_run(properties, formatting).get("vanish"))
+        return is_hidden or (properties is not None and has_descendant(properties, "w:del", "w:moveFrom"))
+
+    def _pieces(
+        self, elements: Iterable[Any], formatting: Formatting, *, is_in_cell: bool, is_bold: bool = False
+    ) -> Iterator[_Piece]:
+        """Yield the valid text of the content of a paragraph or run."""
+        for element in elements:
+            name = _local_name(element)
+            if name == "r":
+                yield from self._run(element, formatting, is_in_cell=is_in_cell)
+            elif name in ("drawing", "pict"):
+                self._note_result()
+                yield from (_Piece(line, is_boxed=True) for line in self._drawing(element, is_in_cell=is_in_cell))
+            elif text := self._characters(element, formatting):
+                if text.strip() and (formatting.get("strike") or formatting.get("dstrike")):
+                    self.omissions.add(Omission.STRUCK)
+                    continue
+                if text == PLACEHOLDER:  # a check box may use any symbol
+                    text = check_box_text(next(element.iterancestors(tag("w:sdt")), None)) or text
+                if PLACEHOLDER in text:
+                    self.omissions.add(Omission.SYMBOL)
+                yield _Piece(text, is_bold)
+
+    def _run(self, run: Any, inherited: Formatting, *, is_in_cell: bool) -> Iterator[_Piece]:
+        formatting = self._styles.of_run(run, inherited)
+        if formatting.get("vanish"):
+            self._note_result()
+        elif len(run):
+            elements = content_elements(run, self.omissions)
+            is_bold = is_switched_on(child(run, "w:rPr", "w:b"))
+            yield from self._pieces(elements, formatting, is_in_cell=is_in_cell, is_bold=is_bold)
+
+    def _characters(self, element: Any, formatting: Formatting) -> str:
+        match name := _local_name(element):
+            case "t":
+                self._note_result()
+                return displayed_text(element.text or "", formatting)
+            case "sym" | "symEx":
+                self._note_result()
+                prefix = "w" if name == "sym" else "w16se"
+                font, code = (element.get(tag(f"{prefix}:{attribute}"), "") for attribute in ("font", "char"))
+                return symbol_text(font, int(code, 16)) if _CHARACTER_CODE.fullmatch(code) else PLACEHOLDER
+            case "sdt":
+                return check_box_text(element)
+            case "fldSimple":
+                return field_text(element.get(tag("w:instr"), ""), self.omissions)
+            case "fldChar" | "instrText":
+                return self._follow_field(element, formatting)
+            case _ if name not in _CHARACTERS:  # a paragraph or table where none may be
+                self.omissions.add(Omission.UNKNOWN)
+        return _CHARACTERS.get(name, "")
+
+    def _note_result(self) -> None:
+        if self._fields:
+            self._fields[-1].has_result = True
+
+    def _follow_field(self, element: Any, formatting: Formatting) -> str:
+        """Follow a field through its runs. At its end, return its look unless the file has stored that."""
+        step = element.get(tag("w:fldCharType"))
+        if step == "begin":
+            self._fields.append(_Field(form_text=form_field_text(element)))
+        elif self._fields and step == "end":
+            ended = self._fields.pop()
+            if not ended.has_result:
+                instruction = "".join(ended.instruction)
+                return ended.form_text or field_text(instruction, self.omissions, may_be_empty=ended.has_separator)
+            self._note_result()
+        elif self._fields and step == "separate":
+            self._fields[-1].has_separator = True
+        elif self._fields:
+            self._fields[-1].instruction.append(displayed_text(element.text or "", formatting))
+        return ""
+
+    def _drawing(self, parent: Any, *, is_in_cell: bool) -> Iterator[str]:
+        """Yield the lines of text boxes and 艺术字, and note the shapes that have neither text nor a picture."""
+        for element in parent.iterchildren("*"):
+            name = _local_name(element)
+            treatment = ELEMENTS.get(element.tag)
+            if isinstance(treatment, Omission):
+                self.omissions.add(treatment)
+            elif name == "txbxContent":
+                yield from self.lines(element, is_in_cell=is_in_cell)
+            elif name == "textpath":
+                yield from element.get("string", "").splitlines()
+            elif name in _SHAPES and next(element.iterdescendants(*_SHAPE_CONTENT), None) is None:
+                if not _is_rule(element):
+                    self.omissions.add(Omission.SHAPE)
+            elif name == "t":  # a label within a diagram
+                self.omissions.add(Omission.SHAPE)
+            elif treatment is not Treatment.NO_TEXT:
+                yield from self._drawing(element, is_in_cell=is_in_cell)
