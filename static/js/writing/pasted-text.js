@@ -40,7 +40,7 @@
   function markOf(text, depth) {
     var mark = text.replace(/[\s\u00a0]+/g, '');
     if (/^[（(]?[一二三四五六七八九十]+/.test(mark)) return mark;
-    if (!/^[0-9①-⑳]|^.+[.．、)）]$/.test(mark)) mark = '•';
+    if (!/^[0-9①-⑳□☐☑☒√✓✔×✗✘]|^.+[.．、)）]$/.test(mark)) mark = '•';
     return new Array(depth + 1).join('　') + mark + ' ';
   }
 
@@ -95,6 +95,7 @@
       if (node.tagName === 'LI') mark = markOfItem(node);
       Array.prototype.forEach.call(node.childNodes, function (child) { walk(child, isBold(node, isInBold)); });
       if (BLOCK.test(node.tagName)) end();
+      if (/^(LI|P)$/.test(node.tagName)) mark = ''; /* The number of a struck-out item must not pass to the next line. */
     }
 
     Array.prototype.forEach.call(root.childNodes, function (child) { walk(child, isBold(root, false)); });
@@ -155,9 +156,12 @@
     var field = event.target;
     var html = event.clipboardData && event.clipboardData.getData('text/html');
     if (!html || !field.matches || !field.matches('textarea[data-formatted]')) return;
-    var lines = linesOf(parsed(html));
+    var body = parsed(html);
+    var marks = window.xiqiao.pastedMarks.resolve(body, html);
+    window.xiqiao.pastedMarks.announce(field, marks.omissions);
+    var lines = linesOf(body);
     var text = lines.join('\n');
-    if (!/\[粗\]|\[表格\]|^　*(•|[0-9（(①-⑳][^ ]{0,4}) /m.test(text)) return; /* The browser pastes plain text itself. */
+    if (!marks.isChanged && !/\[粗\]|\[表格\]|^　*(•|[0-9（(①-⑳][^ ]{0,4}) /m.test(text)) return; /* The browser pastes plain text itself. */
     event.preventDefault();
     var before = field.value.charAt(field.selectionStart - 1);
     if (lines[0] === '[表格]' && before && before !== '\n') text = '\n' + text;
