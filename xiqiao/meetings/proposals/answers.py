@@ -17,6 +17,7 @@ from xiqiao.meetings.models import ALL_ANSWERED, CRITICISM, VOTES, AgendaItem, M
 from xiqiao.meetings.policy import has_criticism, is_for_criticism, years_to_choose
 from xiqiao.meetings.proposals.actions import Proposals
 from xiqiao.meetings.proposals.differences import TASK, Comparison
+from xiqiao.meetings.proposals.misreadings import forget_misreadings
 from xiqiao.meetings.proposals.questions import Questions, criticism_stamp, lecture_item
 from xiqiao.meetings.queries import planned_place, sibling_records, usual_place
 from xiqiao.meetings.records.corrections import change_facts
@@ -153,6 +154,7 @@ def accept_difference(meeting: Meeting, key: str, *, by: Person) -> None:
         if difference.key == key:
             proposals.refuse(key)
             meeting.note_answers(key)
+            forget_misreadings(meeting)
             audit_log("meeting.difference_accepted", by=by, about=meeting, question=difference.label)
 
 

@@ -1,10 +1,16 @@
 """Forms of the paper 会议记录: the recorder's own text, or the office's table (docs/rules.md#pasted-minutes)."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import date
 
+from xiqiao.audit.record import audit_log
+from xiqiao.core.authority import Person, verdict
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.models import Meeting, refuse_settled
-from xiqiao.meetings.proposals.differences import Comparison, has_accepted_differences
+from xiqiao.meetings.policy import has_criticism
+from xiqiao.meetings.proposals.differences import Comparison, Difference, accepted_differences, has_accepted_differences
+from xiqiao.meetings.proposals.misreadings import are_misreadings, forget_misreadings, note_misreadings
+from xiqiao.meetings.proposals.text import key_of
 from xiqiao.meetings.reading import marks
 from xiqiao.meetings.reading.head import head_of
 from xiqiao.meetings.records.display import Record
@@ -22,13 +28,16 @@ def has_lecture_apart(kind_keys: Collection[str], on: date) -> bool:
 
 
 def may_print_own_text(meeting: Meeting) -> bool:
-    """Return whether the record is one pasted text with a head, which nothing in the record is known to contradict."""
+    """Return whether the record is one pasted text with a head, which the recorder may choose as its paper."""
     return _has_text_with_head(meeting) and not _obstacle_text(meeting)
 
 
 def prints_own_text(meeting: Meeting, comparison: Comparison | None = None) -> bool:
     """Return whether the pasted text is the paper. A caller passes in the `comparison` that it already has."""
-    return not meeting.has_answered(_TABLE) and _has_text_with_head(meeting) and not _obstacle_text(meeting, comparison)
+    if meeting.has_answered(_TABLE) or not may_print_own_text(meeting):
+        return False
+    accepted = comparison.accepted if comparison else accepted_differences(meeting)
+    return are_misreadings(meeting, (difference.fingerprint for difference in accepted))
 
 
 def _has_text_with_head(meeting: Meeting) -> bool:
@@ -40,7 +49,7 @@ def _has_text_with_head(meeting: Meeting) -> bool:
     return bool(has_place_or_chair and marks.with_word(head, marks.DAY))
 
 
-def _obstacle_text(meeting: Meeting, comparison: Comparison | None = None) -> str:
+def _obstacle_text(meeting: Meeting) -> str:
     """Return the reason why a text with a head cannot be the paper; "" if it can."""
     sitting = meeting.sitting
     if in_force(TABLE_REQUIRED):
@@ -49,8 +58,6 @@ def _obstacle_text(meeting: Meeting, comparison: Comparison | None = None) -> st
         return "除了原文，这份记录还有别的议题，所以用统一表格印。"
     if has_lecture_apart([kind.key for kind in sitting.kinds], sitting.day):
         return "党员大会和党课要各印一张，所以用统一表格印。"
-    if comparison.accepted if comparison else has_accepted_differences(meeting):
-        return "记录和原文有不一致的地方（点过“记录无误”或“不记入”），所以用统一表格印，把登记的内容放在最前面。"
     return ""
 
 
@@ -65,8 +72,15 @@ def table_reason_text(meeting: Meeting, *, reads_criticism: bool) -> str:
         return "这份记录定稿时用的是统一表格，定稿后样式不再改变。"
     if obstacle := _obstacle_text(meeting):
         return obstacle
-    if meeting.versions:
+    return _choice_text(meeting)
+
+
+def _choice_text(meeting: Meeting) -> str:
+    """Explain a table that the recorder may replace with her text."""
+    if meeting.versions and meeting.has_answered(_TABLE):
         return "这份记录重新打开过，所以用统一表格印；要改为照原文印，请先核对原文，把更正的内容也改进去。"
+    if has_accepted_differences(meeting):
+        return "这份记录点过“记录无误”或“不记入”，所以用统一表格印，并提醒主持人留意。"
     return "这份记录选了“改用统一表格”，所以不照原文印。"
 
 
@@ -80,5 +94,31 @@ def choose_table(meeting: Meeting, *, is_table: bool) -> None:
     refuse_settled(meeting)
     if is_table:
         meeting.note_answers(_TABLE)
+        forget_misreadings(meeting)
     elif meeting.answers is not None:
         meeting.ask_again(_TABLE)
+
+
+def misreadings_stamp(meeting: Meeting, differences: Sequence[Difference]) -> str:
+    """Return a digest of the differences beside 改为照原文印; "" without any. It lapses with the next version."""
+    fingerprints = sorted(difference.fingerprint for difference in differences)
+    return key_of(len(meeting.versions), *fingerprints) if differences else ""
+
+
+def choose_own_text(meeting: Meeting, *, stamp: str, by: Person) -> bool:
+    """Choose the text as the paper, and confirm the accepted differences as misreadings. Raises RuleBroken.
+
+    Return False, and store nothing, if the page with this `stamp` showed other differences.
+    """
+    refuse_settled(meeting)
+    accepted = accepted_differences(meeting) if may_print_own_text(meeting) else []
+    fingerprints = [difference.fingerprint for difference in accepted]
+    if not are_misreadings(meeting, fingerprints):
+        if stamp != misreadings_stamp(meeting, accepted):
+            return False
+        if has_criticism(meeting) and not verdict("read_criticism", by, meeting):
+            raise RuleBroken("原文只给本支部和党建办查看，请他们核对。")
+        note_misreadings(meeting, fingerprints)
+        audit_log("meeting.misreadings_confirmed", by=by, about=meeting, count=len(accepted))
+    choose_table(meeting, is_table=False)
+    return True

@@ -1,0 +1,23 @@
+"""The recorder's confirmation that accepted differences are only misreadings, so that her text may be the paper."""
+
+from collections.abc import Iterable
+
+from xiqiao.meetings.models import Meeting
+
+#: Prefix in `Meeting.answers` of the fingerprint of a confirmed difference. It is stored: keep it.
+_PREFIX = "misread:"
+
+
+def are_misreadings(meeting: Meeting, fingerprints: Iterable[str]) -> bool:
+    return all(meeting.has_answered(_PREFIX + fingerprint) for fingerprint in fingerprints)
+
+
+def note_misreadings(meeting: Meeting, fingerprints: Iterable[str]) -> None:
+    """Confirm these differences in place of any earlier ones."""
+    forget_misreadings(meeting)
+    meeting.note_answers(*(_PREFIX + fingerprint for fingerprint in fingerprints))
+
+
+def forget_misreadings(meeting: Meeting) -> None:
+    if meeting.answers:
+        meeting.answers = [key for key in meeting.answers if not key.startswith(_PREFIX)]
