@@ -46,3 +46,8 @@ def test_long_formatted_form_is_read_with_a_fifth_of_the_limit(monkeypatch):
     cell = f'<w:tc><w:tcPr><w:tcW w:w="900"/><w:vAlign w:val="center"/></w:tcPr>{paragraph}</w:tc>'
     monkeypatch.setattr(word_file, "MOST_TAGS", MOST_TAGS // 5)
     assert read_word_file(packed(f"<w:tbl>{f'<w:tr>{cell * 6}</w:tr>' * 300}</w:tbl>")).text.count("修路") == 1800
+
+
+def test_text_outside_runs_counts_towards_the_length():
+    with pytest.raises(RuleBroken, match="超过 100000 个字"):
+        read_word_file(packed(f'<w:p><w:fldSimple w:instr="MACROBUTTON A {"修" * 300_001}"/></w:p>'))

@@ -37,7 +37,8 @@ def form_field_text(beginning: Any) -> str:
 
 def field_text(instruction: str, omissions: set[Omission], *, may_be_empty: bool = False) -> str:
     """Return the look of a field that has no stored result, or add it to `omissions`."""
-    name, _, arguments = " ".join(instruction.split()).partition(" ")
+    name, _, arguments = instruction.strip().partition(" ")
+    arguments = arguments.lstrip()
     match name.upper():
         case "EQ" if _TICK_IN_BOX.fullmatch(arguments.replace(" ", "")):
             return TICKED_BOX

@@ -16,6 +16,8 @@ from xiqiao.meetings.reading.word_text import WordText
 
 #: Most characters of minutes.
 LONGEST_TEXT = 100_000
+#: Most characters with their marks. The form shows a text that is somewhat too long, so that it can be shortened.
+_LONGEST_MARKED_TEXT = 3 * LONGEST_TEXT
 TOO_LONG = f"这份 Word 文件超过 {LONGEST_TEXT} 个字，没有读取。请只保留这一次会议的记录。"
 NO_TEXT = "这份 Word 文件里没有文字；里面是照片的，请直接上传照片。"
 RUN_TEXT = re.compile("<w:t(?: [^<>]*)?>([^<]*)")
@@ -57,7 +59,7 @@ def read_word_file(content: bytes, warn: Callable[[str], object] | None = None) 
             raise RuleBroken(TOO_LONG, "file")
         document = Document(io.BytesIO(content))
         reader = WordText(document)
-        result = WordContent("\n".join(reader.lines()), list(_pictures(document)))
+        result = WordContent("\n".join(_limited_lines(reader)), list(_pictures(document)))
     except RuleBroken:
         raise
     except Exception as error:  # the parsers raise all kinds of errors for a damaged file
@@ -65,6 +67,16 @@ def read_word_file(content: bytes, warn: Callable[[str], object] | None = None) 
     if warn and reader.omissions:
         warn(omissions_text(reader.omissions))
     return result
+
+
+def _limited_lines(reader: WordText) -> Iterator[str]:
+    """Yield the lines, and stop at the limit. `_is_too_long` does not count symbols and the numbers of lists."""
+    length = 0
+    for line in reader.lines():
+        length += len(line)
+        if length > _LONGEST_MARKED_TEXT:
+            raise RuleBroken(TOO_LONG, "file")
+        yield line
 
 
 def _has_too_many_tags(content: bytes) -> bool:

@@ -236,7 +236,9 @@ class WordText:
         elif self._fields and step == "separate":
             self._fields[-1].has_separator = True
         elif self._fields:
-            self._fields[-1].instruction.append(displayed_text(element.text or "", formatting))
+            text = element.text or ""
+            # A box in a symbol font has a run of its own. Other instructions may be megabytes long.
+            self._fields[-1].instruction.append(displayed_text(text, formatting) if len(text.strip()) == 1 else text)
         return ""
 
     def _drawing(self, parent: Any, *, is_in_cell: bool) -> Iterator[str]:
