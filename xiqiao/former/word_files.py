@@ -1,6 +1,6 @@
 """Released readers of Word files, which `read_chosen_files` has replaced."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from werkzeug.datastructures import MultiDict
 
@@ -15,9 +15,9 @@ from xiqiao.meetings.reading.word_file import NO_TEXT, read_word_file
 UNSEEN = 'ancestor::w:del or ancestor::w:moveFrom or ancestor::*[local-name()="Fallback"]'
 
 
-def text_of_word_file(content: bytes) -> str:
+def text_of_word_file(content: bytes, warn: Callable[[str], object] | None = None) -> str:
     """Return the text of a .docx that passed the checks of an upload. Raises RuleBroken if it has none."""
-    if text := read_word_file(content).text:
+    if text := read_word_file(content, warn).text:
         return text
     raise RuleBroken(NO_TEXT, "file")
 
@@ -33,7 +33,7 @@ def read_files(form: StartForm, received: Sequence[Received]) -> list[Received]:
         if file.inspected.mime in IMAGES:
             photographs.append(file)
         elif file.inspected.mime == DOCX:
-            text = text_of_word_file(file.inspected.content)
+            text = text_of_word_file(file.inspected.content, lambda notice: flash_message(notice, "warning"))
             if text not in (form.text.data or ""):
                 form.text.process(MultiDict({"text": f"{form.text.data or ''}\n{text}".strip()}))
         else:
