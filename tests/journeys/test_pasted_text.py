@@ -5,8 +5,8 @@ import re
 from playwright.sync_api import expect
 
 from tests.meetings.helpers import started
-from xiqiao.meetings.reading.word_elements import Omission, omissions_text
-from xiqiao.meetings.reading.word_symbols import PRIVATE_USE, SYMBOLS, symbol_text
+from xiqiao.meetings.word.elements import Omitted, omissions_text
+from xiqiao.meetings.word.symbols import PRIVATE_USE, SYMBOLS, symbol_text
 
 #: As each program writes to the clipboard, in the order: heading, bold beginning, soft line break, list, table.
 WORD = """<html xmlns:w="urn:schemas-microsoft-com:office:word"><head><meta name=Generator content="Microsoft Word 15">
@@ -81,9 +81,9 @@ def test_pasted_minutes_keep_their_formatting(walker, house):
 #: Pasted HTML without bold words or tables, its text, and its omissions.
 MARKED = [
     ("""<span style='font-family:"Wingdings 2"'><span>R</span>是</span> <font face="Wingdings 2">£</font>否R""", "☑是 □否R"),
-    ("<p>共<s>15</s><span style='text-decoration:line-through'>00</span>1000元</p>", "共1000元", Omission.STRUCK),
-    ("<style><!-- span.a1 {text-decoration:line-through;} --></style><span class=a1>不</span>同意", "同意", Omission.STRUCK),
-    ("<ol><li><s>修路</s></li></ol><p>散会</p>", "散会", Omission.STRUCK),
+    ("<p>共<s>15</s><span style='text-decoration:line-through'>00</span>1000元</p>", "共1000元", Omitted.STRUCK),
+    ("<style><!-- span.a1 {text-decoration:line-through;} --></style><span class=a1>不</span>同意", "同意", Omitted.STRUCK),
+    ("<ol><li><s>修路</s></li></ol><p>散会</p>", "散会", Omitted.STRUCK),
     ("<span class=msoDel><del>不</del></span><s style='display:none'>旧</s>同意<div style='mso-element:comment-list'>批注</div>", "同意"),
     ("<input type=checkbox checked>是<input type=checkbox>否", "☑是□否"),
     (r"<p><!--[if supportFields]>eq \o\ac(<span>□</span>,√)<![endif]-->是</p>", "☑是"),
@@ -99,7 +99,7 @@ def test_paste_treats_symbols_and_strikes_as_a_word_file_does(walker):
     codes = range(PRIVATE_USE + 0x21, PRIVATE_USE + 0x100)
     letters = "".join(map(chr, codes))
     whole_fonts = [
-        (f'<font face="{font}">{letters}</font>', "".join(symbol_text(font, code) for code in codes), Omission.SYMBOL)
+        (f'<font face="{font}">{letters}</font>', "".join(symbol_text(font, code) for code in codes), Omitted.SYMBOL)
         for font in sorted({font for font, _ in SYMBOLS})
     ]
     for html, text, *omissions in (*MARKED, *whole_fonts):

@@ -9,7 +9,7 @@
   const PRIVATE_USE = 0xF000;
   const LETTER = /[!-\x9f\xa1-\xff\uf020-\uf0ff]/g;
   const SYMBOL_FONT = /^(symbol|marlett|mt extra)$|w(ing|eb)dings|dingbats|sorts|bookshelf/;
-  /* For each font, runs of consecutive characters by the code of their first, as in word_symbols.py. */
+  /* For each font, runs of consecutive characters by the code of their first, as in meetings/word/symbols.py. */
   const RANGES = {
     'wingdings': {
       0x6C: '●○■□□□□', 0x75: '◆', 0x78: '☒', 0x81: '①②③④⑤⑥⑦⑧⑨⑩', 0x9F: '•▪○', 0xA4: '⊙◎', 0xA7: '▪□',
@@ -18,7 +18,8 @@
     'wingdings 2': { 0x2A: '□', 0x4F: '×√☒☑☒☒', 0x6A: '①②③④⑤⑥⑦⑧⑨⑩', 0x98: '●○', 0xA2: '■□□□□', 0xEA: '★' },
     'webdings': { 0x61: '√', 0x63: '□', 0x67: '■', 0x72: '×' },
     'symbol': {
-      0x21: '!∀#∃%&∋()*+,-./0123456789:;<=>?≅ΑΒΧΔΕΦΓΗΙϑΚΛΜΝΟΠΘΡΣΤΥςΩΞΨΖ[∴]⊥_‾αβχδεφγηιϕκλμνοπθρστυϖωξψζ{|}~',
+      0x21: '!∀#∃%&∋()', 0x2A: '*+,-./0123456789:;<=>?≅ΑΒΧΔΕΦΓΗΙϑΚΛΜΝΟΠΘΡΣΤΥςΩΞΨΖ[∴]⊥_‾',
+      0x61: 'αβχδεφγηιϕκλμνοπθρστυϖωξψζ{|}~',
       0xA2: '′≤⁄∞', 0xAB: '↔←↑→↓°±″≥×∝∂•÷≠≡≈…', 0xD6: '√',
     },
   };

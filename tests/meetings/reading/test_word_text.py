@@ -3,8 +3,8 @@
 import pytest
 
 from tests.meetings.reading.word_files import packed, paragraph, run
-from xiqiao.meetings.reading.word_elements import Omission, omissions_text
 from xiqiao.meetings.reading.word_file import read_word_file
+from xiqiao.meetings.word.elements import Omitted, omissions_text
 
 STYLES = """
 <w:style w:styleId="struck"><w:basedOn w:val="derived"/><w:rPr><w:strike/></w:rPr></w:style>
@@ -57,30 +57,30 @@ CASES = {
     "symbols": (symbol("Wingdings 2", "0052") + symbol("Wingdings", "F0A8") + symbol("宋体", "2611"), "☑□☑"),
     "letters": (run("R是 £否\uf052", '<w:rFonts w:ascii="Wingdings 2" w:hAnsi="Wingdings 2"/>'), "☑是 □否☑"),
     "font of a style": (run("R", '<w:rStyle w:val="boxes"/>') + run("R", '<w:rFonts w:cs="Wingdings"/>'), "☑R"),
-    "unknown symbols": (symbol("Webdings", "F021") + symbol("", "x") + run("\uf052"), "〔符号〕" * 3, Omission.SYMBOL),
+    "unknown symbols": (symbol("Webdings", "F021") + symbol("", "x") + run("\uf052"), "〔符号〕" * 3, Omitted.SYMBOL),
     "rare character of a name": (run("李\ue863"), "李\ue863"),
     "controls": (control(run("☐"), 0) + control("", 0) + control(symbol("Marlett", "61"), 1), "☐□☑"),
     "ticked by default": (field("FORMCHECKBOX", '<w:checkBox><w:default w:val="1"/></w:checkBox>'), "☑"),
     "unticked": (field("FORMCHECKBOX", '<w:checkBox><w:default/><w:checked w:val="0"/></w:checkBox>', ""), "□"),
     "menu": (field("FORMDROPDOWN", MENU), "合格"),
     "tick over a box": (field(r"eq \o\ac(□,√)"), "☑"),
-    "other overlay": (field(r"eq \o\ac(○,正)"), "〔符号〕", Omission.SYMBOL),
+    "other overlay": (field(r"eq \o\ac(○,正)"), "〔符号〕", Omitted.SYMBOL),
     "symbol field": (r"""<w:fldSimple w:instr='SYMBOL 254 \f "Wingdings"'/>""", "☑"),
     "stored results": (field("DATE", result=run("3日")) + field("TITLE", result="") + field("XE 路"), "3日"),
-    "no stored result": (field("AUTONUM"), "", Omission.UNKNOWN),
-    "struck": (run("15", "<w:strike/>") + run("00", "<w:dstrike/>") + run("1000元"), "1000元", Omission.STRUCK),
-    "struck by a style": (run("不", '<w:rStyle w:val="derived"/>') + run("同意"), "同意", Omission.STRUCK),
+    "no stored result": (field("AUTONUM"), "", Omitted.UNKNOWN),
+    "struck": (run("15", "<w:strike/>") + run("00", "<w:dstrike/>") + run("1000元"), "1000元", Omitted.STRUCK),
+    "struck by a style": (run("不", '<w:rStyle w:val="derived"/>') + run("同意"), "同意", Omitted.STRUCK),
     "not struck": (run("不", '<w:rStyle w:val="struck"/><w:strike w:val="0"/>') + run(" ", "<w:strike/>"), "不"),
     "hidden": (run("甲", "<w:vanish/><w:strike/>") + run("乙", '<w:rStyle w:val="hidden"/>'), ""),
     "tracked": (f"<w:del>{run('甲')}</w:del><w:ins>{run('乙')}</w:ins>{run('<w:commentReference/>')}", "乙"),
-    "notes": (run("<w:footnoteReference/><w:endnoteReference/>"), "", Omission.FOOTNOTE, Omission.ENDNOTE),
-    "formula": ("<m:oMath><m:r><m:t>x</m:t></m:r></m:oMath>", "", Omission.FORMULA),
-    "ruby": (run(f"<w:ruby><w:rt>{run('ōu')}</w:rt><w:rubyBase>{run('区')}</w:rubyBase></w:ruby>"), "区", Omission.RUBY),
-    "object": (run("<w:object/>"), "", Omission.OBJECT),
-    "chart": (run("<w:drawing><a:graphicData/></w:drawing>"), "", Omission.SHAPE),
+    "notes": (run("<w:footnoteReference/><w:endnoteReference/>"), "", Omitted.FOOTNOTE, Omitted.ENDNOTE),
+    "formula": ("<m:oMath><m:r><m:t>x</m:t></m:r></m:oMath>", "", Omitted.FORMULA),
+    "ruby": (run(f"<w:ruby><w:rt>{run('ōu')}</w:rt><w:rubyBase>{run('区')}</w:rubyBase></w:ruby>"), "区", Omitted.RUBY),
+    "object": (run("<w:object/>"), "", Omitted.OBJECT),
+    "chart": (run("<w:drawing><a:graphicData/></w:drawing>"), "", Omitted.SHAPE),
     "letterhead": (run('<w:pict><v:shape><v:textpath string="记录"/></v:shape><v:line/></w:pict>'), "记录"),
     "text box": (run("共") + run(f"<mc:AlternateContent>{COPIES}</mc:AlternateContent>") + run("5人"), "共5人\n附件1"),
-    "unknown element": (run("<w:future/>"), "", Omission.UNKNOWN),
+    "unknown element": (run("<w:future/>"), "", Omitted.UNKNOWN),
     "unknown wrapper": (f"<w:future>{run('甲')}</w:future><!-- note --><w:proofErr/>", "甲"),
     "superscript": (run("10") + run("2", '<w:vertAlign w:val="superscript"/>'), "10²"),
     "bold lines": (run("<w:t>甲</w:t><w:br/><w:t>乙</w:t>", "<w:b/>"), "[粗]甲[/粗]\n[粗]乙[/粗]"),
@@ -114,7 +114,7 @@ def test_cells_keep_their_columns_and_deleted_rows_are_left_out():
         ("decimalEnclosedCircleChinese", "%1", "①", []),
         ("bullet", "\uf0fe", "☑", []),
         ("bullet", "\uf076", "•", []),
-        ("hebrew1", "%1.", "1.", [Omission.NUMBERING]),
+        ("hebrew1", "%1.", "1.", [Omitted.NUMBERING]),
     ],
 )
 def test_list_keeps_the_look_of_its_marks(number_format, pattern, mark, omissions):

@@ -11,8 +11,8 @@ from docx import Document
 from docx.oxml.ns import qn
 
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.reading.word_elements import omissions_text
 from xiqiao.meetings.reading.word_text import WordText
+from xiqiao.meetings.word.elements import omissions_text
 
 #: Most characters of minutes.
 LONGEST_TEXT = 100_000

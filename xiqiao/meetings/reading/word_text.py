@@ -8,9 +8,9 @@ from operator import attrgetter
 from typing import Any, NamedTuple
 
 from xiqiao.meetings.reading.formatted_text import JOINED_ABOVE, JOINED_LEFT, LINE_BREAK, MOST_COLUMNS, TABLE, TABLE_END
-from xiqiao.meetings.reading.word_elements import (
+from xiqiao.meetings.word.elements import (
     ELEMENTS,
-    Omission,
+    Omitted,
     Treatment,
     child,
     child_value,
@@ -19,10 +19,10 @@ from xiqiao.meetings.reading.word_elements import (
     is_switched_on,
     tag,
 )
-from xiqiao.meetings.reading.word_fields import check_box_text, field_text, form_field_text
-from xiqiao.meetings.reading.word_lists import BULLET, WordLists
-from xiqiao.meetings.reading.word_styles import Formatting, WordStyles, displayed_text
-from xiqiao.meetings.reading.word_symbols import PLACEHOLDER, symbol_text
+from xiqiao.meetings.word.fields import check_box_text, field_text, form_field_text
+from xiqiao.meetings.word.lists import BULLET, WordLists
+from xiqiao.meetings.word.styles import Formatting, WordStyles, displayed_text
+from xiqiao.meetings.word.symbols import PLACEHOLDER, symbol_text
 
 _CHARACTERS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 _CHARACTER_CODE = re.compile("0*[0-9A-Fa-f]{1,5}")
@@ -86,7 +86,7 @@ class WordText:
 
     def __init__(self, document: Any) -> None:
         self.document = document
-        self.omissions = set[Omission]()
+        self.omissions = set[Omitted]()
         self._styles = WordStyles(document)
         self._lists = WordLists(document, self._styles, self.omissions)
         self.counts = self._lists.counts
@@ -110,7 +110,7 @@ class WordText:
         """Yield the rows of a table or the cells of a row, without those of a tracked deletion."""
         for element in content_elements(parent, self.omissions):
             if element.tag != tag(name):
-                self.omissions.add(Omission.UNKNOWN)
+                self.omissions.add(Omitted.UNKNOWN)
             elif child(element, *deleted_by) is None:
                 yield element
 
@@ -181,12 +181,12 @@ class WordText:
                 yield from (_Piece(line, is_boxed=True) for line in self._drawing(element, is_in_cell=is_in_cell))
             elif text := self._characters(element, formatting):
                 if text.strip() and (formatting.get("strike") or formatting.get("dstrike")):
-                    self.omissions.add(Omission.STRUCK)
+                    self.omissions.add(Omitted.STRUCK)
                     continue
                 if text == PLACEHOLDER:  # a check box may use any symbol
                     text = check_box_text(next(element.iterancestors(tag("w:sdt")), None)) or text
                 if PLACEHOLDER in text:
-                    self.omissions.add(Omission.SYMBOL)
+                    self.omissions.add(Omitted.SYMBOL)
                 yield _Piece(text, is_bold)
 
     def _run(self, run: Any, inherited: Formatting, *, is_in_cell: bool) -> Iterator[_Piece]:
@@ -215,7 +215,7 @@ class WordText:
             case "fldChar" | "instrText":
                 return self._follow_field(element, formatting)
             case _ if name not in _CHARACTERS:  # a paragraph or table where none may be
-                self.omissions.add(Omission.UNKNOWN)
+                self.omissions.add(Omitted.UNKNOWN)
         return _CHARACTERS.get(name, "")
 
     def _note_result(self) -> None:
@@ -246,7 +246,7 @@ class WordText:
         for element in parent.iterchildren("*"):
             name = _local_name(element)
             treatment = ELEMENTS.get(element.tag)
-            if isinstance(treatment, Omission):
+            if isinstance(treatment, Omitted):
                 self.omissions.add(treatment)
             elif name == "txbxContent":
                 yield from self.lines(element, is_in_cell=is_in_cell)
@@ -254,8 +254,8 @@ class WordText:
                 yield from element.get("string", "").splitlines()
             elif name in _SHAPES and next(element.iterdescendants(*_SHAPE_CONTENT), None) is None:
                 if not _is_rule(element):
-                    self.omissions.add(Omission.SHAPE)
+                    self.omissions.add(Omitted.SHAPE)
             elif name == "t":  # a label within a diagram
-                self.omissions.add(Omission.SHAPE)
+                self.omissions.add(Omitted.SHAPE)
             elif treatment is not Treatment.NO_TEXT:
                 yield from self._drawing(element, is_in_cell=is_in_cell)

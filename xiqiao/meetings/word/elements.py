@@ -11,7 +11,7 @@ from typing import Any
 
 from docx.oxml.ns import nsmap
 
-from xiqiao.meetings.reading.word_symbols import PLACEHOLDER
+from xiqiao.meetings.word.symbols import PLACEHOLDER
 
 _NAMESPACES = nsmap | {
     "mc": "http://schemas.openxmlformats.org/markup-compatibility/2006",
@@ -30,7 +30,7 @@ class Treatment(Enum):
     NO_TEXT = auto()
 
 
-class Omission(Enum):
+class Omitted(Enum):
     """Visible content that is not taken over, as the notice calls it."""
 
     STRUCK = "带删除线的文字"
@@ -52,7 +52,7 @@ def tag(name: str) -> str:
     return f"{{{_NAMESPACES[prefix]}}}{local_name}"
 
 
-_NAMES: dict[Treatment | Omission, str] = {
+_NAMES: dict[Treatment | Omitted, str] = {
     Treatment.READ: """
         w:p w:tbl w:tr w:tc w:r w:t w:tab w:ptab w:br w:cr w:noBreakHyphen w:sym w16se:symEx
         w:fldChar w:instrText w:drawing w:pict""",
@@ -74,33 +74,33 @@ _NAMES: dict[Treatment | Omission, str] = {
         # Layout of pages and notes.
         "w:softHyphen w:lastRenderedPageBreak w:separator w:continuationSeparator w:footnoteRef w:endnoteRef"
     ),
-    Omission.FOOTNOTE: "w:footnoteReference",
-    Omission.ENDNOTE: "w:endnoteReference",
-    Omission.FORMULA: "m:oMath m:oMathPara m:r",
-    Omission.RUBY: "w:rt",
-    Omission.SHAPE: "w:contentPart w14:contentPart",
-    Omission.OBJECT: "w:object w:control w:altChunk w:subDoc",
-    Omission.UNKNOWN: "w:pgNum w:dayShort w:dayLong w:monthShort w:monthLong w:yearShort w:yearLong",
+    Omitted.FOOTNOTE: "w:footnoteReference",
+    Omitted.ENDNOTE: "w:endnoteReference",
+    Omitted.FORMULA: "m:oMath m:oMathPara m:r",
+    Omitted.RUBY: "w:rt",
+    Omitted.SHAPE: "w:contentPart w14:contentPart",
+    Omitted.OBJECT: "w:object w:control w:altChunk w:subDoc",
+    Omitted.UNKNOWN: "w:pgNum w:dayShort w:dayLong w:monthShort w:monthLong w:yearShort w:yearLong",
 }
 ELEMENTS = {tag(name): treatment for treatment, names in _NAMES.items() for name in names.split()}
 
 
-def omissions_text(omissions: Collection[Omission]) -> str:
+def omissions_text(omissions: Collection[Omitted]) -> str:
     """Return the notice. static/js/writing/pasted-marks.js words that of a paste alike."""
-    names = "；".join(omission.value for omission in Omission if omission in omissions)
+    names = "；".join(omission.value for omission in Omitted if omission in omissions)
     return f"这些内容没有收进原文：{names}。请对照原来的文件，需要的自己补上。"
 
 
-def content_elements(parent: Any, omissions: set[Omission]) -> Iterator[Any]:
+def content_elements(parent: Any, omissions: set[Omitted]) -> Iterator[Any]:
     """Yield the children to read, also those within wrappers. Add the other visible ones to `omissions`."""
     for element in parent.iterchildren("*"):
         treatment = ELEMENTS.get(element.tag)
         if treatment is Treatment.READ or (treatment is Treatment.WRAPPER and _lacks_result(element)):
             yield element
-        elif isinstance(treatment, Omission):
+        elif isinstance(treatment, Omitted):
             omissions.add(treatment)
         elif treatment is None and not has_descendant(element, "w:r"):
-            omissions.add(Omission.UNKNOWN)
+            omissions.add(Omitted.UNKNOWN)
         elif element.tag == tag("mc:AlternateContent") and len(element):
             yield from content_elements(element[0], omissions)  # the others are copies
         elif treatment is not Treatment.NO_TEXT:

@@ -3,8 +3,8 @@
 import re
 from typing import Any
 
-from xiqiao.meetings.reading.word_elements import Omission, child, child_value, is_switched_on, tag
-from xiqiao.meetings.reading.word_symbols import EMPTY_BOX, PLACEHOLDER, TICKED_BOX, symbol_text
+from xiqiao.meetings.word.elements import Omitted, child, child_value, is_switched_on, tag
+from xiqiao.meetings.word.symbols import EMPTY_BOX, PLACEHOLDER, TICKED_BOX, symbol_text
 
 #: 带圈字符 lays one character over another, and is a usual way to tick a box.
 _TICK_IN_BOX = re.compile(r"\\o(?:\\ac)?\([□☐],[√✓✔]\)", re.IGNORECASE)
@@ -35,7 +35,7 @@ def form_field_text(beginning: Any) -> str:
     return ""
 
 
-def field_text(instruction: str, omissions: set[Omission], *, may_be_empty: bool = False) -> str:
+def field_text(instruction: str, omissions: set[Omitted], *, may_be_empty: bool = False) -> str:
     """Return the look of a field that has no stored result, or add it to `omissions`."""
     name, _, arguments = instruction.strip().partition(" ")
     arguments = arguments.lstrip()
@@ -45,12 +45,12 @@ def field_text(instruction: str, omissions: set[Omission], *, may_be_empty: bool
         case "EQ" if "\\o" in arguments.lower():
             return PLACEHOLDER
         case "EQ":
-            omissions.add(Omission.FORMULA)
+            omissions.add(Omitted.FORMULA)
         case "SYMBOL":
             symbol = _SYMBOL.match(arguments)
             return symbol_text(symbol[2].strip('"'), int(symbol[1], 0)) if symbol else PLACEHOLDER
         case "MACROBUTTON" | "GOTOBUTTON":
             return arguments.partition(" ")[2]
         case other if other not in _WITHOUT_RESULT and not may_be_empty:
-            omissions.add(Omission.UNKNOWN)
+            omissions.add(Omitted.UNKNOWN)
     return ""

@@ -5,8 +5,8 @@ from typing import Any
 
 from docx.opc.constants import RELATIONSHIP_TYPE
 
-from xiqiao.meetings.reading.word_elements import child, child_value, is_switched_on, part_children, tag
-from xiqiao.meetings.reading.word_symbols import PRIVATE_USE, is_symbol_font, symbol_text
+from xiqiao.meetings.word.elements import child, child_value, is_switched_on, part_children, tag
+from xiqiao.meetings.word.symbols import PRIVATE_USE, is_symbol_font, symbol_text
 
 #: Values by the names that WordprocessingML gives them. A switch that is off, and a font for ordinary text, are "".
 Formatting = dict[str, str]

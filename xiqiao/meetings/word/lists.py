@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 from docx.opc.constants import RELATIONSHIP_TYPE
 
 from xiqiao.core.display.formatting import numeral
-from xiqiao.meetings.reading.word_elements import Omission, child, child_value, part_children, tag
-from xiqiao.meetings.reading.word_styles import Formatting, WordStyles, displayed_text, own_formatting
+from xiqiao.meetings.word.elements import Omitted, child, child_value, part_children, tag
+from xiqiao.meetings.word.styles import Formatting, WordStyles, displayed_text, own_formatting
 
 #: Levels of a list in Word.
 LEVELS = 9
@@ -68,7 +68,7 @@ def _level(element: Any) -> _Level:
 class WordLists:
     """Counter for the lists of one document. Lists with one definition share their numbers, unless they restart."""
 
-    def __init__(self, document: Any, styles: WordStyles, omissions: set[Omission]) -> None:
+    def __init__(self, document: Any, styles: WordStyles, omissions: set[Omitted]) -> None:
         #: Last number of each definition and depth.
         self.counts = Counter[tuple[str, int]]()
         self._omissions = omissions
@@ -131,5 +131,5 @@ class WordLists:
             return _FORMATS[number_format](number)
         if 0 < number <= len(sequence := _SEQUENCES.get(number_format, ())):
             return sequence[number - 1]
-        self._omissions.add(Omission.NUMBERING)
+        self._omissions.add(Omitted.NUMBERING)
         return str(number)

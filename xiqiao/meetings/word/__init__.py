@@ -1,0 +1,1 @@
+"""The parts of the Word format that reading minutes needs: elements, styles, lists, fields and symbols."""
