@@ -1,27 +1,11 @@
 """Numbers of lists in Word files, and the limit of their tags."""
 
-import io
-import zipfile
-
 import pytest
-from docx import Document
-from docx.oxml.ns import nsdecls
 
+from tests.meetings.reading.word_files import packed
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.reading import word_file
 from xiqiao.meetings.reading.word_file import MOST_TAGS, read_word_file
-
-
-def packed(body="", numbering=""):
-    parts = {
-        "word/document.xml": f"<w:document {nsdecls('w')}><w:body>{body}</w:body></w:document>",
-        "word/numbering.xml": f"<w:numbering {nsdecls('w')}>{numbering}</w:numbering>",
-    }
-    Document().save(blank := io.BytesIO())
-    with zipfile.ZipFile(blank) as old, zipfile.ZipFile(content := io.BytesIO(), "w") as new:
-        for name in old.namelist():
-            new.writestr(name, parts.get(name) or old.read(name))
-    return content.getvalue()
 
 
 def entry(list_id, depth=0):
@@ -62,3 +46,8 @@ def test_long_formatted_form_is_read_with_a_fifth_of_the_limit(monkeypatch):
     cell = f'<w:tc><w:tcPr><w:tcW w:w="900"/><w:vAlign w:val="center"/></w:tcPr>{paragraph}</w:tc>'
     monkeypatch.setattr(word_file, "MOST_TAGS", MOST_TAGS // 5)
     assert read_word_file(packed(f"<w:tbl>{f'<w:tr>{cell * 6}</w:tr>' * 300}</w:tbl>")).text.count("修路") == 1800
+
+
+def test_text_outside_runs_counts_towards_the_length():
+    with pytest.raises(RuleBroken, match="超过 100000 个字"):
+        read_word_file(packed(f'<w:p><w:fldSimple w:instr="MACROBUTTON A {"修" * 300_001}"/></w:p>'))
