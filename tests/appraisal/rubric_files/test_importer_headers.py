@@ -78,3 +78,35 @@ def test_village_rubric_files_are_read_with_their_points_and_kinds():
         lines = read_rubric((ROOT / f"tests/imports/lists/{name}.xlsx").read_bytes(), f"{name}.xlsx", {}).lines
         kinds = Counter(line.kind and line.kind.value for line in lines)
         assert (len(lines), kinds, sum(line.scale.most for line in lines)) == found, name
+
+
+GRADED = "有坡道 10 符合得10分，部分符合得5分，不符合不得分。"
+PLAIN = "有门牌 5 每缺一处扣1分"
+
+
+@pytest.mark.parametrize("header", ["评估项目", "板块"])
+@pytest.mark.parametrize(
+    "rows",
+    [
+        f"场地（35分） {GRADED}|服务（5分） {PLAIN}",
+        f"场地 {PLAIN}|加分项 获得表彰 3 每次加1分|一票否决 发生事故 _ 不评星级",
+        f"场地 {GRADED}|_ {PLAIN}",
+    ],
+    ids=["grades", "bonus and veto", "groups"],
+)
+def test_unknown_first_header_is_asked_about_once(header, rows):
+    with pytest.raises(UnknownColumns) as asked:
+        read_rubric(book(f"{header} 内容 分值 评分标准|{rows}"), "表.xlsx", {})
+    (column,) = (heading for heading in asked.value.headings if heading.is_doubtful)
+    draft = read_sheets(asked.value.sheets, "表.xlsx", {}, answers={column.word: column.likely_key})
+    assert draft.lines == read_rubric(book(f"考核项目 内容 分值 评分标准|{rows}"), "表.xlsx", {}).lines
+    for answer in "text", "":
+        assert read_sheets(asked.value.sheets, "表.xlsx", {}, answers={column.word: answer}).lines
+
+
+@pytest.mark.parametrize(
+    ("header", "first", "second"), [("责任部门", "党建办", "党建办"), ("条目", "一", "二"), ("提示", "_", "新增")]
+)
+def test_harmless_unknown_first_column_is_not_asked_about(header, first, second):
+    content = book(f"{header} 内容 分值 评分标准|{first} {GRADED}|{second} {PLAIN}|合计 _ 15")
+    assert [line.title for line in read_rubric(content, "表.xlsx", {}).lines] == ["有坡道", "有门牌"]
