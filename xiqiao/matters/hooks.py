@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 
 from flask import url_for
-from sqlalchemy import func, or_, select, update
+from sqlalchemy import ColumnElement, func, or_, select, update
 
 from xiqiao.core.authority import Person
 from xiqiao.core.db import Reference, db
@@ -12,6 +12,7 @@ from xiqiao.matters.holders import keep_direct_report_from_village
 from xiqiao.matters.models import Matter, MatterState
 from xiqiao.matters.queries import ROW, visible_matters
 from xiqiao.matters.workflow.tasks import linkable_matters
+from xiqiao.meetings.models import Task
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_hooks import UnitHooks
 
@@ -50,3 +51,9 @@ class MatterTargets:
     def url(self, target: Reference, person: Person) -> str:
         matter = db.session.scalar(visible_matters(person).where(Matter.id == target.id))
         return url_for("matter_step.show", matter_id=target.id) if matter else ""
+
+    def is_target_finished(self) -> ColumnElement[bool]:
+        """SQL: the task's matter is 办结, or was joined to one that is."""
+        is_done = Matter.state == MatterState.DONE
+        matter = select(Matter.id).where(Matter.id == Task.target_id)
+        return matter.where(is_done | Matter.joined_to.has(is_done)).exists()

@@ -14,6 +14,7 @@ from xiqiao.meetings.models import Meeting, Task, TaskOwner
 from xiqiao.meetings.policy import is_from_criticism, is_insider
 from xiqiao.meetings.queries import NO_MEMBER, TASK_ORIGIN
 from xiqiao.meetings.records.snapshot import DONE
+from xiqiao.meetings.tasks.targets import has_finished_target
 from xiqiao.members.models import Member
 from xiqiao.members.register.queries import is_at, listed_members
 from xiqiao.organisation.queries import ids_inside
@@ -55,8 +56,8 @@ def listed_tasks(person: Person, *, is_closed: bool | None, only_own: bool, only
 
 
 def open_tasks(until: date) -> Select[Task]:
-    """Select open tasks that are due by that day."""
-    return select(Task).where(Task.closed_on.is_(None), Task.due_on <= until)
+    """Select open tasks that are due by that day, except those whose matter is finished."""
+    return select(Task).where(Task.closed_on.is_(None), Task.due_on <= until, ~has_finished_target())
 
 
 def owners_elsewhere(task: Task) -> list[Member]:

@@ -1,10 +1,12 @@
 """Targets of tasks: the matters or projects that were started because of them. Other features register their kinds."""
 
 from collections.abc import Iterable
-from typing import NamedTuple, Protocol
+from typing import NamedTuple, Protocol, runtime_checkable
+
+from sqlalchemy import ColumnElement, false, or_, select
 
 from xiqiao.core.authority import Person
-from xiqiao.core.db import Reference
+from xiqiao.core.db import Reference, db
 from xiqiao.meetings.models import Task
 from xiqiao.organisation.models import Unit
 
@@ -23,12 +25,36 @@ class TargetKind(Protocol):
         """Return the address of its page; "" if the person may not read it."""
 
 
+@runtime_checkable
+class FinishingTargetKind(Protocol):
+    """Optional part of a `TargetKind` whose records can be finished (办结)."""
+
+    def is_target_finished(self) -> ColumnElement[bool]:
+        """SQL: the record with the id `Task.target_id` is finished."""
+
+
 _target_kinds: dict[str, TargetKind] = {}
 
 
 def register_task_target(kind: TargetKind) -> None:
     """Register a kind of record that tasks can become."""
     _target_kinds[kind.key] = kind
+
+
+def has_finished_target() -> ColumnElement[bool]:
+    """SQL: the task's target is finished at present. Such a task stays open, but is never due or overdue."""
+    conditions = (
+        Task.target_kind.is_not_distinct_from(key) & kind.is_target_finished()
+        for key, kind in _target_kinds.items()
+        if isinstance(kind, FinishingTargetKind)
+    )
+    return or_(false(), *conditions)
+
+
+def ids_with_finished_target(tasks: Iterable[Task]) -> set[int]:
+    """Return the ids of the open ones among these tasks whose targets are finished."""
+    ids = [task.id for task in tasks if task.target_kind and task.closed_on is None]
+    return set(db.session.scalars(select(Task.id).where(Task.id.in_(ids), has_finished_target()))) if ids else set()
 
 
 def target_choices(task: Task, person: Person) -> dict[str, tuple[str, Reference]]:

@@ -50,7 +50,7 @@ from xiqiao.meetings.tasks.queries import (
     visible_tasks,
     working_days_late,
 )
-from xiqiao.meetings.tasks.targets import target_choices, target_link
+from xiqiao.meetings.tasks.targets import ids_with_finished_target, target_choices, target_link
 
 STATE_CHOICES = [("open", "未办结"), ("closed", "已办结"), ("all", "全部")]
 
@@ -142,6 +142,7 @@ def index() -> Response:
         form=form,
         listing=listing,
         days_late_by_task=days_late_by_task,
+        ids_with_finished_target=ids_with_finished_target(listing.rows),
         today=today(),
         filter_arguments=form.filter_arguments(),
     )
@@ -155,7 +156,11 @@ def list_file() -> Response:
     listed_rows = read_for_workbook(form.tasks(), f"符合条件的任务多于 {MOST_ROWS} 项，请先筛选。")
     record_access("access.tasks_exported", by=current_user, count=len(listed_rows), filters=form.conditions_text)
     calendar = known_days()
-    rows = [task_cells(task, working_days_late(task, today(), calendar)) for task in listed_rows]
+    finished_ids = ids_with_finished_target(listed_rows)
+    rows = [
+        task_cells(task, 0 if task.id in finished_ids else working_days_late(task, today(), calendar))
+        for task in listed_rows
+    ]
     return list_download(
         form.title, headers=TASK_HEADERS, rows=rows, measure_word="项", conditions=form.conditions_text
     )
@@ -177,6 +182,7 @@ def task_page(task: Task, form: TaskNoteForm, target_form: TargetForm | None = N
         task=task,
         form=form,
         days_late=working_days_late(task, today(), known_days()),
+        ids_with_finished_target=ids_with_finished_target([task]),
         today=today(),
         target_form=target_form,
         target_link=target_link(task, current_user),

@@ -16,6 +16,7 @@ from xiqiao.meetings.papers.record import sheet_title
 from xiqiao.meetings.policy import is_from_criticism
 from xiqiao.meetings.records.retention import retention_of
 from xiqiao.meetings.tasks.actions import due_text
+from xiqiao.meetings.tasks.targets import ids_with_finished_target
 from xiqiao.meetings.workflow.content import record_of
 
 
@@ -144,4 +145,6 @@ def _state_text(task: Task, *, is_hidden: bool) -> str:
     """Describe the state: 2026年3月2日办结：每月公开一次; 未完成（已过时限）. `is_hidden` drops the closing note."""
     if task.closed_on is not None:
         return f"{day(task.closed_on)}办结" + ("" if is_hidden else f"：{task.closing_note}")
+    if ids_with_finished_target([task]):
+        return "事项已办结，任务待办结"
     return "未完成（已过时限）" if task.due_on is not None and task.due_on < today() else "未完成"
