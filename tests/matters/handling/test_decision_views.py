@@ -4,10 +4,11 @@ import re
 
 from tests.cast import unit
 from tests.days import ago, soon
-from tests.matters.telling import enter, load, step_url, taken_back
+from tests.matters.telling import begun, enter, load, step_url, taken_back
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import day
 from xiqiao.matters.figures import complete_decisions
+from xiqiao.matters.handling.papers import form_papers
 from xiqiao.matters.models import Track
 
 POND = {"unit_id": 3, "listed_as": "村4", "title": "鱼塘发包方案", "text": "三十亩鱼塘重新发包。"}
@@ -66,3 +67,16 @@ def test_new_decision_form_requires_a_catalogue_item_and_offers_no_other_village
             today(),
         )
     assert "由村（社区）登记" in visitor("feng").open(address, status=409)
+
+
+def test_error_about_uncounted_votes_names_only_fields_of_the_form(visitor):
+    wen = visitor("wen")
+    wen.fill_in("/matters/new/village", **POND)
+    page = enter(wen, 1, status=422, **FIGURES | {"in_favour": "6"})
+    assert "有人没有到会的，请改“实到”。" in page
+    assert "未参加表决" not in page
+
+
+def test_review_of_a_cooperatives_decision_is_no_meeting_of_a_branch_committee(context):
+    review = form_papers(begun(Track.COOPERATIVE, at="东一", listed_as=""))[1]
+    assert "党组织委员会会议" in str(review)

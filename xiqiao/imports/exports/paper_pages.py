@@ -43,6 +43,7 @@ def papers_page(
     advice: str = "",
     query: QueryForm | None = None,
     url_arguments: Mapping[str, Any] | None = None,
+    warning: str = "",
 ) -> Response:
     """Send papers as a file if `form` is a file suffix; if it is empty, show them for reading and printing.
 
@@ -51,7 +52,7 @@ def papers_page(
 
     The page links to a file for each suffix in `labels`, and adds `url_arguments` to these links. `back` is the
     address and the label of the back link. The page shows `advice` as a hint on printing, `query` as fields to fill
-    in before printing, and `empty_text` if there are no papers.
+    in before printing, and `empty_text` if there are no papers. A `warning` is shown, but not printed.
     """
     if form == "xlsx" and workbook:
         return as_download(workbook(), f"{file_name}.xlsx")
@@ -68,6 +69,7 @@ def papers_page(
         papers=papers,
         files=files,
         advice=advice,
+        warning=warning,
         back=back,
         empty_text=empty_text,
         query=query,

@@ -14,7 +14,7 @@ from xiqiao.core.display.formatting import day, numeral
 from xiqiao.core.papers.blocks import Block, Facts, Gap, Note, Paper, Signed, Table, paragraph
 from xiqiao.core.text.phones import without_phones
 from xiqiao.imports.exports.workbooks import Sheet, write_workbook
-from xiqiao.matters.models import MOTIVES, NOTICE, Matter, MatterState, Step, Track
+from xiqiao.matters.models import MOTIVES, NOTICE, Level, Matter, MatterState, Step, Track
 from xiqiao.matters.queries import ROW
 from xiqiao.matters.settings import DECISION_LINES, LEAST_NOTICE_DAYS, MEETING_NAMES, PUBLIC_FORM
 from xiqiao.matters.steps import ROUND, decision_list, is_vote, last_round
@@ -69,8 +69,23 @@ def _unit_wording(name: str, unit: Unit) -> str:
     return name.replace("村民", "居民").replace("村“两委”", "社区“两委”")
 
 
+def _meeting_name(step: Step, unit: Unit) -> str:
+    """Return the 会议形式 of a vote. The committee of a village or community need not be that of a 支部."""
+    is_village_committee = step.entry == "voting.committee" and step.level is Level.VILLAGE
+    return _unit_wording(MEETING_NAMES.get("voting.village_proposal" if is_village_committee else step.entry, ""), unit)
+
+
 def _blank_step(step: Step) -> Step:
-    return Step(name=step.name, position=step.position, entry=step.entry, text="", sentence="", remark="", facts="")
+    return Step(
+        name=step.name,
+        position=step.position,
+        level=step.level,
+        entry=step.entry,
+        text="",
+        sentence="",
+        remark="",
+        facts="",
+    )
 
 
 def notice_paper(matter: Matter, step: Step) -> Paper:
@@ -105,7 +120,7 @@ def _facts(matter: Matter, step: Step) -> Iterator[tuple[str, str]]:
         yield "监督人签字", WRITING_SPACE
         return
     if is_vote(step):
-        yield "会议形式", _unit_wording(MEETING_NAMES.get(step.entry, ""), matter.unit)
+        yield "会议形式", _meeting_name(step, matter.unit)
         yield "参会人员", _attendance_text(step)
     yield "内　　容", "跳过" if step.is_skipped else plan_text(matter, step.text)
     if tally := tally_text(step):
@@ -197,7 +212,7 @@ def notice_text(matter: Matter) -> str:
     last_vote = votes[-1] if votes else None
     text = f"主要内容：{plan_text(matter, last_vote.text if last_vote else '')}"
     if last_vote and last_vote.done_on:
-        name = _unit_wording(MEETING_NAMES.get(last_vote.entry, last_vote.name), matter.unit)
+        name = _meeting_name(last_vote, matter.unit) or _unit_wording(last_vote.name, matter.unit)
         meeting = f"{day(last_vote.done_on)}{name}"
         tally = tally_text(last_vote)
         result = (

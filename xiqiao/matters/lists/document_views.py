@@ -16,6 +16,7 @@ from xiqiao.core.pages import render_page
 from xiqiao.imports.exports.downloads import as_download
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
 from xiqiao.matters.deadlines import countdown_today
+from xiqiao.matters.handling.notice_warnings import notice_warning
 from xiqiao.matters.handling.papers import decision_workbook, finished_paper, form_papers, notice_paper
 from xiqiao.matters.lists.listing import MatterFilter, filtered_matters, list_row
 from xiqiao.matters.models import NOTICE, Matter
@@ -119,6 +120,7 @@ def notice(matter_id: int, step_id: int, form: str) -> Response:
         papers=[notice_paper(matter, step)],
         file_name=f"{step.name} {matter.title[:30]}",
         labels={"docx": "公开表（Word）"},
+        warning=notice_warning(matter),
         back=_back_link(matter),
     )
 
@@ -139,5 +141,6 @@ def print_form(matter_id: int, form: str) -> Response:
         papers=form_papers(matter),
         file_name=f"登记表 {matter.title[:30]}",
         labels={"docx": "登记表（Word）"},
+        warning=notice_warning(matter),
         back=_back_link(matter),
     )
