@@ -3,7 +3,7 @@
 import re
 from datetime import date
 
-from sqlalchemy import update
+from sqlalchemy import delete, update
 
 from tests.cast import member, one, unit
 from tests.days import ago
@@ -97,3 +97,13 @@ def test_unit_page_shows_an_election_reminder_six_months_before_the_term_ends(ap
         term = elect(branch, date(2025, 4, 1), date(2026, 8, 31))
         for on, is_announced in (date(2026, 2, 28), False), (date(2026, 3, 1), True), (term.due_on, True):
             assert ("请筹备换届" in str(dues_of(branch, on, [], term, standing_counts(branch)))) is is_announced, on
+
+
+def test_election_reminder_counts_the_readers_units_without_a_term(visitor, in_db):
+    with in_db:
+        db.session.execute(delete(Term).where(Term.unit_id.in_([unit("东二").id, unit("西一").id])))
+    assert "10 个单位还没有登记本届的当选日期，无法提醒：樵东村、东二、" in visitor("lin").open("/network/terms")
+    page = visitor("liang").open("/network/terms")
+    assert "2 个单位还没有登记本届的当选日期，无法提醒：樵东村、东二。" in page
+    assert "登记了任期的单位里，没有任期将满的单位" in page
+    assert "无法提醒" not in visitor("feng").open("/network/terms")

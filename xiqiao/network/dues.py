@@ -20,7 +20,7 @@ from xiqiao.members.posts.actions import post_kinds_for
 from xiqiao.members.posts.holders import has_committee, posts_to_come, why_not_in_office
 from xiqiao.members.register.queries import groups_of
 from xiqiao.organisation.models import BRANCH_FORMS, Term, Unit, UnitForm, UnitKind
-from xiqiao.organisation.queries import is_inside
+from xiqiao.organisation.queries import all_units, is_inside
 from xiqiao.organisation.settings import BRANCH_LEAST, BRANCH_MOST, COMMITTEE_FROM, REGULATION
 from xiqiao.organisation.terms import announced_until, terms_due
 from xiqiao.rulebook.queries import in_force
@@ -48,6 +48,17 @@ def terms_to_watch(person: Person, until: date) -> Select[Term, Unit]:
     """Select the terms that end by that day or are over: all for the office, else those of the person's units."""
     terms = terms_due(until)
     return terms if holds_any(person, OFFICE) else terms.where(is_inside(person.reach(*LOCAL)))
+
+
+def units_without_term(person: Person) -> Select[Unit]:
+    """Select the units that hold elections but have no registered term, among those that `terms_to_watch` covers.
+
+    The town's own committee is left out, as in 建档进度: that of a 街道 is not elected.
+    """
+    has_term = select(Term.id).where(Term.unit_id == Unit.id, Term.ended_on.is_(None)).exists()
+    elects = Unit.form.not_in((UnitForm.GROUP, UnitForm.OFFICE)), ~Unit.is_functional, Unit.parent_id.is_not(None)
+    units = all_units().where(*elects, ~has_term)
+    return units if holds_any(person, OFFICE) else units.where(is_inside(person.reach(*LOCAL)))
 
 
 def dues_of(unit: Unit, on: date, posts: list[Post], term: Term | None, counts: Mapping[Standing, int]) -> list[Due]:

@@ -6,14 +6,16 @@ from flask_login import current_user
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import first_five
 from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.meetings.duties.kind_table import Rhythm
 from xiqiao.meetings.duties.periods import period_of
 from xiqiao.meetings.duties.queries import board_of
 from xiqiao.meetings.duties.table import branch_board
 from xiqiao.members.posts.holders import posts_held, posts_to_come
-from xiqiao.network.dues import dues_of, terms_to_watch
+from xiqiao.network.dues import dues_of, terms_to_watch, units_without_term
 from xiqiao.network.units import standing_counts, tiles_below
+from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import (
     children,
     find_units,
@@ -96,4 +98,11 @@ def terms() -> Response:
     """List the terms of the person's units that end soon or have ended (换届提醒)."""
     require("read_network")
     terms_and_units = db.session.execute(terms_to_watch(current_user, announced_until(today()))).all()
-    return render_page("network/terms.html", terms=terms_and_units, today=today())
+    names = db.session.scalars(units_without_term(current_user).with_only_columns(Unit.short_name)).all()
+    return render_page(
+        "network/terms.html",
+        terms=terms_and_units,
+        unknown_count=len(names),
+        unknown_names=first_five(names),
+        today=today(),
+    )

@@ -228,7 +228,9 @@ def test_term_cannot_be_withdrawn_once_its_secretary_has_a_successor(context):
     (post,) = posts_held(branch.id, date(2026, 6, 1))
     leave(post, date(2026, 6, 30))
     appoint(successor, PostKind.SECRETARY, "2026-07-01", "东二")
-    assert_refused("莫接任从2026年7月1日起任书记", withdraw_term, branch, "2026-06-01", by=clerk)
+    assert_refused(
+        "莫接任从2026年7月1日起任书记。请先在单位页面点“登记任职”", withdraw_term, branch, "2026-06-01", by=clerk
+    )
 
 
 def test_appointment_form_is_prefilled_from_the_link_in_the_minutes(lin):
