@@ -22,7 +22,7 @@ from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import UNIT, Column, also
 from xiqiao.imports.cells.model_columns import column_of
 from xiqiao.imports.cells.names import may_be_same_person
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict, load_records, split_keys
+from xiqiao.imports.importers import Action, Confirmed, RowOutcome, Uncompared, conflict, load_records, split_keys
 from xiqiao.imports.models import Batch
 from xiqiao.imports.obstacles import Obstacle
 from xiqiao.imports.tables.rows import Row
@@ -126,6 +126,7 @@ class AccountsImporter(ModelImporter):
     rule = "import_accounts"
     register = AccountRegister
     explanation = "开通账号并和名册里的党员对上；导入后按支部打印激活条。角色仍由安全管理员授予。"
+    uncompared = Uncompared("要改手机、单位的，请在“账号管理”里打开那个账号修改。")
     columns = (
         column_of(Account, "name", read=cells.person_name, aliases=("使用人",), is_required=True, example="何秀英"),
         column_of(Account, "unit", read=cells.text(100), is_required=True,

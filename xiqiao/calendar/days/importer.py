@@ -13,10 +13,11 @@ from xiqiao.core.authority import Person
 from xiqiao.imports.batches.files import sheets_path, stored_sheets
 from xiqiao.imports.batches.next_steps import NextStep, steps_before
 from xiqiao.imports.batches.preview import count_groups
+from xiqiao.imports.batches.queries import has_cell_text
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import HEADER_WITHIN, Column
 from xiqiao.imports.cells.plan_dates import day_by_weekday
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict
+from xiqiao.imports.importers import Action, Confirmed, RowOutcome, Uncompared, conflict
 from xiqiao.imports.models import Batch
 from xiqiao.imports.tables.rows import Row
 from xiqiao.organisation.importing.base import ListImporter
@@ -38,6 +39,11 @@ class DaysImporter(ListImporter):
     explanation = (
         "一年的放假日和调休上班日，每天一行；通知的原文请直接粘贴到“节假日”页面。"
         "表格里没有的日子不会删除，要取消的请在规则里修改。"
+    )
+    uncompared = Uncompared(
+        "要改依据的，请在规则“节假日和调休”里修改。",
+        title="已有，依据没有比对，不导入",
+        condition=has_cell_text("source"),
     )
     columns = (
         Column("day", "日期", day_by_weekday, ("日子", "公历日期"), is_required=True, is_telling=True,

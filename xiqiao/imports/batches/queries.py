@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from sqlalchemy import ColumnElement, Select, and_, exists, false, or_, select, true
+from sqlalchemy import ColumnElement, Select, Text, and_, exists, false, or_, select, true, type_coerce
 from sqlalchemy.orm import aliased
 
 from xiqiao.core.authority import No, Person, Verdict, rule, verdict
@@ -62,6 +62,12 @@ def staged_rows(batch: Batch) -> Select[StagedRow]:
     """Select the rows of the list in their order, followed by the records that only the register has."""
     rows = select(StagedRow).where(StagedRow.batch_id == batch.id, StagedRow.action.is_not(None))
     return rows.order_by(StagedRow.id)
+
+
+def has_cell_text(key: str, text: ColumnElement[str] | None = None) -> ColumnElement[bool]:
+    """SQL: a staged row has any text in this column, or exactly `text`. Its cells are searched as JSON text."""
+    start = f'"{key}": "'
+    return type_coerce(StagedRow.cells, Text).contains(start if text is None else start + text + '"')
 
 
 def waiting_lists(batch: Batch) -> list[Batch]:

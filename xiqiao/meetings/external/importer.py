@@ -23,7 +23,7 @@ from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import UNIT, Column, also
 from xiqiao.imports.cells.plan_dates import days_and_hours
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome, find_changes, load_records, split_keys
+from xiqiao.imports.importers import Action, Confirmed, RowOutcome, Uncompared, find_changes, load_records, split_keys
 from xiqiao.imports.tables.rows import Row
 from xiqiao.meetings.external.actions import new_external_record
 from xiqiao.meetings.external.upper_platform import set_platform_tick
@@ -99,6 +99,7 @@ class RegisterImporter(ListImporter):
 
     rule = "import_meetings"
     page_endpoint = "meeting.index"
+    uncompared = Uncompared("要改人数、标题的，请在“会议记录”里打开那份记录修改。")
     columns = (
         Column("unit", "单位", cells.text(100), also("党组织 党支部 支部 组织名称 所属党组织"),
                is_required=True, hint="单位的简称或全称", example="东一", heading_pattern=UNIT),

@@ -4,21 +4,23 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, select
 
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
+from xiqiao.imports.batches.queries import has_cell_text
 from xiqiao.imports.cells import dates as date_cells
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import UNIT, Column, also
 from xiqiao.imports.cells.model_columns import attributes_of, column_of
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome, load_records
+from xiqiao.imports.importers import Action, Confirmed, RowOutcome, Uncompared, load_records
+from xiqiao.imports.models import StagedRow
 from xiqiao.imports.tables.rows import Row
 from xiqiao.organisation.actions import create_unit, edit_unit, unmake_unit
 from xiqiao.organisation.importing.base import ModelImporter
 from xiqiao.organisation.importing.derived_facts import is_higher_name
 from xiqiao.organisation.importing.founding import first_enabled_day, new_branch_sentences
-from xiqiao.organisation.importing.matches import CORRECTABLE, KINDS, UnitRegister
+from xiqiao.organisation.importing.matches import CORRECTABLE, KINDS, UNUSED_FORM, UnitRegister
 from xiqiao.organisation.models import BRANCH_FORMS, Term, Unit, UnitForm, UnitKind
 from xiqiao.organisation.queries import all_units
 from xiqiao.organisation.terms import begin_term, delete_term
@@ -38,6 +40,14 @@ def kind_or_word(cell: Any) -> cells.Value:
     return (word if is_higher_name(word) else KINDS.get(normalised_name(word), word)) or None
 
 
+def _has_uncompared_cells() -> ColumnElement[bool]:
+    """SQL: a staged row is the town's own, or has an election day, an unused form or a new short name."""
+    has_new_short_name = has_cell_text("short_name") & ~has_cell_text("short_name", Unit.short_name.expression)
+    unit = select(Unit.id).where(Unit.id == StagedRow.target_id)
+    has_unused_cell = has_cell_text("elected_on") | has_cell_text(UNUSED_FORM)
+    return has_unused_cell | unit.where(Unit.parent_id.is_(None) | has_new_short_name).exists()
+
+
 class UnitsImporter(ModelImporter):
     """Importer of units and 党小组, with the first term (届) of each."""
 
@@ -49,6 +59,11 @@ class UnitsImporter(ModelImporter):
     may_leave_rows_out = True
     explanation = (
         "村、社区、党支部、党小组，前后不用排顺序。只有全称也可以，简称、类别和上级从全称看出来，看不出的会问。"
+    )
+    uncompared = Uncompared(
+        "导入不改已有的简称、当选日期和最上一级单位，也不用和名称对不上的组织形式。要改的，请在单位页面点“变更”或“登记换届”。",
+        title="已有，没有全部比对，不导入",
+        condition=_has_uncompared_cells(),
     )
     columns = (
         column_of(Unit, "short_name", read=cells.text(40), aliases=also("单位简称 党组织简称 组织简称"),

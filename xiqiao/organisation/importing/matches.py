@@ -48,6 +48,8 @@ NAME_COLUMNS = ("short_name", "name")
 DAY_COLUMNS = {"founded_on": "成立日期", "elected_on": "当选日期"}
 #: Columns of an existing unit that a list may correct.
 CORRECTABLE = ("name", "form", "is_functional", "founded_on", "enabled_on", "phone")
+#: Key in `Row.values` of a listed form that does not fit the name of its unit. It is stored.
+UNUSED_FORM = "unused_form"
 #: Names of kinds in lists.
 KINDS = {kind.label: kind.value for kind in UnitKind} | {
     "村党总支": "village",
@@ -366,6 +368,7 @@ def _normalise(row: Row) -> None:
         if re.fullmatch(r"\d{4}-\d\d", _cell_text(row, key)):
             row.values[key] = f"{row.values[key]}-01"
     if form_meant(name_of(row)) == BRANCH_FORMS and row.values.get("form") in HIGHER_FORMS:
+        row.values[UNUSED_FORM] = row.values["form"]
         row.values["form"] = None  # in a row of a village and its branch, this cell describes the village
 
 

@@ -11,7 +11,7 @@ from xiqiao.core.db import db
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import also
 from xiqiao.imports.cells.model_columns import changes_between, column_of
-from xiqiao.imports.importers import Action, Confirmed, RowOutcome, conflict
+from xiqiao.imports.importers import Action, Confirmed, RowOutcome, Uncompared, conflict
 from xiqiao.imports.tables.rows import Row
 from xiqiao.organisation.importing.base import ModelImporter, Register
 from xiqiao.organisation.unit_names import normalised_name
@@ -56,6 +56,7 @@ class LessonsImporter(ModelImporter):
     register = _Lessons
     page_endpoint = "lesson.index"
     explanation = "慕课的课题、主讲和视频网址。系统里已有的不改动。"
+    uncompared = Uncompared("要改网址、时长的，请在“党史大课堂”里修改那一课。")
     columns = (
         column_of(Lesson, "title", read=cells.text(60), is_required=True,
                   aliases=also("题目 名称 课程 党课 微党课 慕课"),

@@ -14,7 +14,7 @@ from xiqiao.core.text.characters import plain_signs
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import Column, also
 from xiqiao.imports.cells.model_columns import changes_between, column_of
-from xiqiao.imports.importers import DOUBT, Action, Confirmed, RowOutcome, conflict, load_records
+from xiqiao.imports.importers import DOUBT, Action, Confirmed, RowOutcome, Uncompared, conflict, load_records
 from xiqiao.imports.tables.rows import Row
 from xiqiao.organisation.importing.base import ModelImporter, Register
 from xiqiao.organisation.unit_names import normalised_name
@@ -114,6 +114,10 @@ class RoutesImporter(ModelImporter):
     register = _Routes
     page_endpoint = "route.index"
     explanation = "一站一行，按先后排；同一条线路的写同一个名称。系统里已有的线路不改动。"
+    uncompared = Uncompared(
+        "要加站、改站的，请在“红色线路”里打开那条线路修改；也可以在“导入名单”里撤回原来那一批，整张表再传。",
+        title="属于已有的线路，没有比对，不导入",
+    )
     columns = (
         Column("route", "线路", cells.text(60), also("线路名称 红色线路"), is_required=True,
                example="听音湖红色半日线"),
