@@ -6,7 +6,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, delete, or_, select
+from sqlalchemy import Select, delete, select
 
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
@@ -15,11 +15,12 @@ from xiqiao.core.display.formatting import day as day_text
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import UNIT, Column
 from xiqiao.imports.cells.readers import Reader, lenient
-from xiqiao.imports.importers import DOUBT, Action, Confirmed, RowOutcome, conflict
+from xiqiao.imports.importers import DOUBT, Action, Confirmed, RowOutcome, Uncompared, conflict
 from xiqiao.imports.tables.rows import Row
 from xiqiao.matters.models import EVALUATION, MILESTONES, Matter, MatterOrigin, Satisfaction, Step, Track
 from xiqiao.matters.projects.actions import plan_project, report_progress
 from xiqiao.matters.projects.import_cells import is_finished, money_below, parse_milestones, parse_period, read_period
+from xiqiao.matters.projects.import_matches import KnownProjects, ListedProject
 from xiqiao.matters.projects.papers import project_cells
 from xiqiao.matters.projects.rules import (
     LABELS,
@@ -38,7 +39,7 @@ from xiqiao.organisation.importing.base import ModelImporter
 from xiqiao.organisation.importing.listed_units import ListedUnits
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units
-from xiqiao.organisation.unit_names import FoundUnits, normalised_name
+from xiqiao.organisation.unit_names import FoundUnits
 
 #: Note on a unit's role, leading (牵头) or supporting (配合), before or after its name.
 ROLE = re.compile(r"[(（](牵头|配合)(单位)?[)）]$|^(牵头|配合)(单位)?[:：]")
@@ -66,6 +67,10 @@ class ProjectsImporter(ModelImporter):
     explanation = (
         "一年一张表。进度写“已完成”的存为已完成，其余的接着推进。清单里已有的项目不改动。"
         f"表里的字照样进清单，{PROJECT_READERS}。"
+    )
+    uncompared = Uncompared(
+        "要改进度、资金、时限的，请在“重点项目”里打开那个项目，点“登记进展”或“调整计划”。",
+        title="已有同名的，没有比对，不导入",
     )
     #: Columns in the order of the exported list.
     columns = (
@@ -115,9 +120,8 @@ class ProjectsImporter(ModelImporter):
 
     def compare(self, rows: Sequence[Row], day: date, today: date) -> list[RowOutcome]:
         units = ListedUnits(db.session.scalars(all_units()))
-        titles = select(Matter.title).where(Matter.track == Track.PROJECT, is_on_list_of(day.year))
-        listed_names = {normalised_name(title) for title in db.session.scalars(titles)}
-        return [_outcome(row, units, listed_names, year=day.year, today=today) for row in rows if row.is_sound]
+        known_projects = KnownProjects(row.title for row in rows)
+        return [_outcome(row, units, known_projects, year=day.year, today=today) for row in rows if row.is_sound]
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Matter:
         """Create the project, and do its steps up to 定责, or all of them if the list says that it is finished.
@@ -197,15 +201,6 @@ def _download_row(snapshot: ProjectSnapshot) -> dict[str, str | None]:
     }
 
 
-def is_on_list_of(year: int) -> ColumnElement[bool]:
-    """Return the condition for projects of that year, and for unfinished ones of former years.
-
-    Names recur from year to year, so a project that ended before that year is imported as new each time.
-    """
-    ran_that_year = or_(Matter.ended_on.is_(None), Matter.ended_on >= date(year, 1, 1))
-    return or_(Matter.year == year, and_(Matter.year < year, ran_that_year))
-
-
 def _responsible(row: Row, units: ListedUnits, cell: str) -> FoundUnits:
     """Find the unit named by the whole cell, or else by the first part that names one, the leading unit (牵头) first.
 
@@ -218,18 +213,20 @@ def _responsible(row: Row, units: ListedUnits, cell: str) -> FoundUnits:
     return next((match for match in (whole, *matches) if match.unit), matches[0])
 
 
-def _outcome(row: Row, units: ListedUnits, listed_names: set[str], year: int, today: date) -> RowOutcome:
-    """Return the outcome of a row, with the plan for a new project. Its name is added to `listed_names`."""
+def _outcome(row: Row, units: ListedUnits, known_projects: KnownProjects, year: int, today: date) -> RowOutcome:
+    """Return the outcome of a row, with the plan for a new project, which is added to `known_projects`."""
     texts = {column.key: str(row.values.get(column.key) or "") for column in ProjectsImporter.columns}
     name = texts["name"]
     responsible = _responsible(row, units, texts["unit"])
     if responsible.unit is None:
         return conflict(row, responsible.why_not(), responsible.asks)
-    if normalised_name(name) in listed_names:
-        return RowOutcome(Action.SAME, name, row)
-    listed_names.add(normalised_name(name))
     period = parse_period(texts["ends_on"], year, today)
     first, last = period or (date(year, 1, 1), date(year, 12, 31))
+    listed = ListedProject(name, responsible.unit, starts_on=first, ends_on=last, label=f"表里第{row.number}行")
+    if outcome := known_projects.outcome_unless_new(row, listed, year):
+        return outcome
+    namesake_warning = known_projects.namesake_warning(listed)
+    known_projects.add(listed)
     plan = {"unit_id": responsible.unit.id, **_plan(texts, first=first, last=last, year=year, today=today)}
     changes = {  # for the preview: the cell as written, and as it is read
         "责任单位": (plan["unit"], responsible.unit.short_name),
@@ -247,6 +244,9 @@ def _outcome(row: Row, units: ListedUnits, listed_names: set[str], year: int, to
         )
     if period is None:
         changes[DOUBT] = ("", f"完成时限“{texts['ends_on'][:20]}”读不出日期，先按年底算。")
+    if namesake_warning:
+        _, other_doubt = changes.get(DOUBT, ("", ""))
+        changes[DOUBT] = ("", namesake_warning + other_doubt)
     for column in ProjectsImporter.columns:
         if column.key not in ("name", "milestones", "brought") and plan[column.key]:
             value = str(plan[column.key])

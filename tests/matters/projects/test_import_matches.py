@@ -1,0 +1,71 @@
+"""A row of a project list is matched by its name, its responsible unit and its year."""
+
+from datetime import date
+
+import pytest
+from sqlalchemy import select
+
+from tests.batches import actions, confirmed
+from tests.imports.books import book
+from tests.imports.staged import read_now, reasons, staged_rows, taken_in
+from tests.matters.telling import begun, chosen, dropped
+from xiqiao.core.clock import now
+from xiqiao.core.db import db
+from xiqiao.imports.batches.preview import count_groups
+from xiqiao.imports.batches.rereading import read_with_answers
+from xiqiao.imports.importers import DOUBT, Action
+from xiqiao.matters.models import Matter, Track
+
+pytestmark = pytest.mark.usefixtures("context")
+
+
+def take_in(rows, year=2026):
+    return taken_in(book(f"项目名称 责任单位 完成时限 进度|{rows}", "清单"), "清单.xlsx", "projects", date(year, 1, 1))
+
+
+def test_namesake_of_another_unit_arrives_with_a_warning():
+    rows = "路灯 樵东村|路灯 樵西村|路灯 樵西村"
+    assert count_groups(confirmed(take_in(rows))) == {"new": 1, "look": 1, "uncompared": 1}
+    assert count_groups(take_in(rows)) == {"uncompared": 3}
+    (row,) = staged_rows(take_in("路灯 樵乐社区 待定"))
+    assert row.action is Action.NEW
+    for words in "樵东村（编号 2026-1", "樵西村（编号 2026-2", "读不出日期":
+        assert words in row.changed[DOUBT][1]
+
+
+@pytest.mark.parametrize(("answer", "count"), [("接着办原来的，不导入", 2), ("是新项目，导入", 3)])
+def test_namesake_of_a_later_year_is_asked_about(answer, count):
+    confirmed(take_in("饭堂 樵东村 2026年12月"))
+    stored = select(Matter.id, Matter.version).order_by(Matter.id)
+    before = db.session.execute(stored).one()
+    rows = "饭堂 樵东村 2027年12月|步道 樵东村"
+    batch = take_in(rows, 2027)
+    (question,) = batch.questions
+    read_with_answers(batch, {}, {question: answer}, at=now())
+    confirmed(read_now(batch))
+    after = db.session.execute(stored).all()
+    assert (after[0], len(after)) == (before, count)
+    assert Action.NEW not in actions(take_in(rows, 2027))
+
+
+def test_year_of_a_row_decides_whether_it_is_known():
+    confirmed(take_in("饭堂 樵东村 2026年6月 已完成|步道 樵东村 2026年3月至2027年6月|路灯 樵东村 2027年3月至9月"))
+    for row, year, group in [
+        ("饭堂 樵东村 2026年9月", 2026, "uncompared"),
+        ("饭堂 樵东村 2026年6月 已完成", 2027, "uncompared"),
+        ("饭堂 樵东村", 2027, "look"),
+        ("步道 樵东村 2026年3月至2027年6月", 2027, "uncompared"),
+        ("步道 樵东村 2027年6月", 2027, "asked"),
+        ("路灯 樵东村", 2026, "look"),
+        ("路灯 樵东村", 2027, "uncompared"),
+    ]:
+        assert count_groups(take_in(row, year)) == {group: 1}, (row, year)
+
+
+def test_row_that_names_a_candidate_is_refused_with_the_next_step():
+    begun(Track.PROJECT, at="东一", title="路灯", listed_as="")
+    chosen("步道")
+    dropped(begun(Track.PROJECT, title="饭堂", listed_as=""))
+    batch = take_in("路灯 樵东村|步道 樵东村|路灯 樵西村|饭堂 樵东村", 2027)
+    assert actions(batch) == [Action.CONFLICT, Action.CONFLICT, Action.NEW, Action.NEW]
+    assert "列入清单并定责" in reasons(batch)

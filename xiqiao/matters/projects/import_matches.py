@@ -1,0 +1,134 @@
+"""Match the rows of a list of 重点项目 with known projects, by name, responsible unit and year."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
+
+from sqlalchemy import select
+
+from xiqiao.core.db import db
+from xiqiao.core.display.formatting import first_five
+from xiqiao.imports.importers import Action, RowOutcome, conflict
+from xiqiao.imports.tables.rows import Row
+from xiqiao.matters.models import Matter, MatterState, Track
+from xiqiao.matters.projects.rules import ProjectSnapshot, sheet_now
+from xiqiao.matters.queries import WHOLE
+from xiqiao.organisation.models import Unit
+from xiqiao.organisation.unit_names import normalised_name
+
+#: Answers to the question about a namesake of an earlier year. They are stored, so do not reword them.
+_CONTINUES = "接着办原来的，不导入"
+_IS_NEW = "是新项目，导入"
+
+
+@dataclass(frozen=True)
+class ListedProject:
+    """Project in the register, or in a row of the uploaded list."""
+
+    name: str
+    #: Responsible unit; before the plan (定责), the unit that the project is about.
+    unit: Unit
+    starts_on: date
+    ends_on: date
+    #: Words by which the user finds it, such as its row.
+    label: str
+    #: None for a row.
+    matter: Matter | None = None
+
+    @property
+    def is_unplanned(self) -> bool:
+        return self.matter is not None and self.matter.is_open and self.matter.responsible is None
+
+    def has_ended_before(self, year: int) -> bool:
+        """Return whether it was dropped or completed before that year, and so cannot continue in it."""
+        if self.matter is None:
+            return False
+        snapshot = ProjectSnapshot(self.matter, on=date.max, late_before=date.max)
+        return (self.matter.ended_on or date.max).year < year or snapshot.is_completed_before(year)
+
+
+class KnownProjects:
+    """Stored projects that have one of the given names, and the new projects of earlier rows."""
+
+    def __init__(self, names: Iterable[str]) -> None:
+        self._by_name = defaultdict[str, list[ListedProject]](list)
+        wanted_names = set(map(normalised_name, names))
+        titles = db.session.execute(select(Matter.id, Matter.title).where(Matter.track == Track.PROJECT))
+        ids = [matter_id for matter_id, title in titles if normalised_name(title) in wanted_names]
+        matters = select(Matter).where(Matter.id.in_(ids)).options(*WHOLE).order_by(Matter.id)
+        for matter in db.session.scalars(matters).unique():
+            if matter.responsible or matter.state is not MatterState.DROPPED:  # a rejected candidate may come again
+                self.add(_stored_project(matter))
+
+    def add(self, project: ListedProject) -> None:
+        self._namesakes(project).insert(0, project)
+
+    def _namesakes(self, project: ListedProject) -> list[ListedProject]:
+        """Return the known projects of that name, the latest first."""
+        return self._by_name[normalised_name(project.name)]
+
+    def outcome_unless_new(self, row: Row, listed: ListedProject, list_year: int) -> RowOutcome | None:
+        """Return the outcome of a row that is skipped, refused or asked about; None if it is a new project."""
+        year = max(list_year, listed.starts_on.year)
+        namesakes = self._namesakes(listed)
+        of_unit = [known for known in namesakes if known.unit.id == listed.unit.id and not known.is_unplanned]
+        for known in of_unit:
+            if _is_same_project(known, listed, year):
+                reason = f"{known.unit.short_name}已有这个项目（{known.label}）。是另一个的，请换个名称再传。"
+                return RowOutcome(Action.SAME, listed.name, row, reason=reason)
+        for known in namesakes:
+            # A candidate has no responsible unit yet, and may be registered for the town or for a village's branch.
+            if known.is_unplanned and (known.unit.contains(listed.unit) or listed.unit.contains(known.unit)):
+                advice = "请在“重点项目”里打开它，列入清单并定责；是另一个项目的，请换个名称再传。"
+                return conflict(row, f"已经登记为候选，还没有定责（{known.label}）。{advice}")
+        for known in of_unit:
+            if known.starts_on.year < year and not known.has_ended_before(year):
+                return _continuation_outcome(row, known, year)
+        return None
+
+    def namesake_warning(self, listed: ListedProject) -> str:
+        """Return a warning if other projects have the name of this new one; else ""."""
+        if not (namesakes := self._namesakes(listed)):
+            return ""
+        others = first_five(f"{known.unit.short_name}（{known.label}）" for known in namesakes)
+        return (
+            f"有同名的项目：{others}。这一行按另一个项目导入。"
+            "只是换了责任单位或时间的，请从表里删去这一行，在原来的项目里改。"
+        )
+
+
+def _stored_project(matter: Matter) -> ListedProject:
+    sheet = sheet_now(matter)
+    starts_on = sheet.starts_on or matter.begun_on
+    state = f"{starts_on.year}年起，{matter.state.label}"
+    if matter.is_open and matter.responsible is None:
+        state = f"待{matter.stage}"
+    return ListedProject(
+        matter.title,
+        matter.responsible or matter.unit,
+        starts_on=starts_on,
+        ends_on=sheet.ends_on or starts_on,
+        label=f"编号 {matter.code}，{state}",
+        matter=matter,
+    )
+
+
+def _is_same_project(known: ListedProject, listed: ListedProject, year: int) -> bool:
+    """Return whether a row of that year surely means the known project of the same unit and name."""
+    if known.starts_on.year == year or (known.starts_on, known.ends_on) == (listed.starts_on, listed.ends_on):
+        return True
+    is_of_later_year = known.starts_on.year < year <= listed.ends_on.year
+    has_common_year = known.starts_on.year <= listed.ends_on.year and listed.starts_on.year <= known.ends_on.year
+    return has_common_year and not is_of_later_year
+
+
+def _continuation_outcome(row: Row, known: ListedProject, year: int) -> RowOutcome | None:
+    """Ask whether the row continues a project of an earlier year, or follow the answer. None means a new project."""
+    question = f"{known.unit.short_name}已有“{known.name}”（{known.label}）。{year}年的是接着办，还是新项目？"
+    answer = row.answers.get(question)
+    if answer == _IS_NEW:
+        return None
+    if answer == _CONTINUES:
+        return RowOutcome(Action.SAME, row.title, row, reason=f"接着办原来的（{known.label}），时限和资金仍按原计划。")
+    return conflict(row, "往年有同名的项目，请说明是接着办，还是新项目。", {question: [_CONTINUES, _IS_NEW]})
