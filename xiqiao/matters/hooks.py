@@ -8,6 +8,7 @@ from sqlalchemy import ColumnElement, func, or_, select, update
 
 from xiqiao.core.authority import Person
 from xiqiao.core.db import Reference, db
+from xiqiao.core.storage.statements import built_once
 from xiqiao.matters.holders import keep_direct_report_from_village
 from xiqiao.matters.models import Matter, MatterState
 from xiqiao.matters.queries import ROW, visible_matters
@@ -52,6 +53,7 @@ class MatterTargets:
         matter = db.session.scalar(visible_matters(person).where(Matter.id == target.id))
         return url_for("matter_step.show", matter_id=target.id) if matter else ""
 
+    @built_once
     def is_target_finished(self) -> ColumnElement[bool]:
         """SQL: the task's matter is 办结, or was joined to one that is."""
         is_done = Matter.state == MatterState.DONE
