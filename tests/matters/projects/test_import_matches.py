@@ -42,7 +42,7 @@ def test_namesake_of_a_later_year_is_asked_about(answer, count):
     batch = take_in(rows, 2027)
     (question,) = batch.questions
     read_with_answers(batch, {}, {question: answer}, at=now())
-    confirmed(read_now(batch))
+    assert "look" not in count_groups(confirmed(read_now(batch))), "the answer is not questioned again"
     after = db.session.execute(stored).all()
     assert (after[0], len(after)) == (before, count)
     assert Action.NEW not in actions(take_in(rows, 2027))

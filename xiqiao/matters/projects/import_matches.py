@@ -84,12 +84,14 @@ class KnownProjects:
                 return conflict(row, f"已经登记为候选，还没有定责（{known.label}）。{advice}")
         for known in of_unit:
             if known.starts_on.year < year and not known.has_ended_before(year):
-                return _continuation_outcome(row, known, year)
+                return _continuation_outcome(row, known)
         return None
 
-    def namesake_warning(self, listed: ListedProject) -> str:
-        """Return a warning if other projects have the name of this new one; else ""."""
-        if not (namesakes := self._namesakes(listed)):
+    def namesake_warning(self, row: Row, listed: ListedProject) -> str:
+        """Return a warning if other projects have the name of this new one, unless the user has called it new."""
+        namesakes = self._namesakes(listed)
+        of_unit = (known for known in namesakes if known.unit.id == listed.unit.id)
+        if not namesakes or any(row.answers.get(_question(row, known)) == _IS_NEW for known in of_unit):
             return ""
         others = first_five(f"{known.unit.short_name}（{known.label}）" for known in namesakes)
         return (
@@ -123,9 +125,13 @@ def _is_same_project(known: ListedProject, listed: ListedProject, year: int) -> 
     return has_common_year and not is_of_later_year
 
 
-def _continuation_outcome(row: Row, known: ListedProject, year: int) -> RowOutcome | None:
+def _question(row: Row, known: ListedProject) -> str:
+    return f"{known.unit.short_name}已有“{known.name}”（{known.label}）。第{row.number}行是接着办，还是新项目？"
+
+
+def _continuation_outcome(row: Row, known: ListedProject) -> RowOutcome | None:
     """Ask whether the row continues a project of an earlier year, or follow the answer. None means a new project."""
-    question = f"{known.unit.short_name}已有“{known.name}”（{known.label}）。{year}年的是接着办，还是新项目？"
+    question = _question(row, known)
     answer = row.answers.get(question)
     if answer == _IS_NEW:
         return None

@@ -225,7 +225,7 @@ def _outcome(row: Row, units: ListedUnits, known_projects: KnownProjects, year: 
     listed = ListedProject(name, responsible.unit, starts_on=first, ends_on=last, label=f"表里第{row.number}行")
     if outcome := known_projects.outcome_unless_new(row, listed, year):
         return outcome
-    namesake_warning = known_projects.namesake_warning(listed)
+    namesake_warning = known_projects.namesake_warning(row, listed)
     known_projects.add(listed)
     plan = {"unit_id": responsible.unit.id, **_plan(texts, first=first, last=last, year=year, today=today)}
     changes = {  # for the preview: the cell as written, and as it is read
