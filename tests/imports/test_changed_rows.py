@@ -44,6 +44,7 @@ SAMPLES = {
 }
 #: Rows that take another way through their importer.
 FURTHER_SAMPLES = [
+    ("places", "name=榕树书屋 unit=东一 kind=党群服务站>驿馆 phone=0757-86880001>123"),
     ("units", "short_name=东九 kind=经济社党支部 parent=樵东村 elected_on=2024-3-15>2024-4-15"),
     ("events", "title=学党史 day=2027年3月 theme=主题党日 organiser=西樵镇 contact_phone=>13900000001"),
 ]

@@ -16,7 +16,14 @@ from xiqiao.imports.tables.row_splitting import split_row
 from xiqiao.imports.tables.rows import ERROR, NOTE, WARNING, Row
 from xiqiao.imports.tables.sections import NO_ROW, NO_ROW_ALONE
 from xiqiao.imports.tables.sheet_table import MONTH_HEADER, SheetTable
-from xiqiao.imports.tables.texts import LEFT_OUT_SENTENCES, LONGEST_QUOTE, ROW_BY_ROW, FindingKind, question_for_all
+from xiqiao.imports.tables.texts import (
+    CELL_NOT_READ,
+    LEFT_OUT_SENTENCES,
+    LONGEST_QUOTE,
+    ROW_BY_ROW,
+    FindingKind,
+    question_for_all,
+)
 from xiqiao.imports.tables.titles import month_heading, month_in, title_of_former_members
 
 #: A day that needs the month of a title, a heading or another column: 5日, 上旬.
@@ -201,7 +208,7 @@ class SheetReader:
                     table.note(ERROR, str(doubt), index=index, cell=cell, row=row)
             except LeftOut as error:
                 row.values[column.key] = None
-                table.note(WARNING, f"这一格没有读入：{error}", index=index, cell=cell, row=row)
+                table.note(WARNING, f"{CELL_NOT_READ}{error}", index=index, cell=cell, row=row)
                 if column.makes_row:  # the row is dropped with its findings, so the sheet gets a note
                     self.skipped_texts[str(error)].append(shown_text(cell)[:LONGEST_QUOTE])
             except ValueError as error:

@@ -38,6 +38,8 @@ class FindingKind(StrEnum):
     LAYOUT = "layout"  # no choice of columns could explain the sheet
 
 
+#: Start of the finding about a dropped cell. Stored previews are grouped by it, so do not reword it.
+CELL_NOT_READ = "这一格没有读入："
 #: Sentences for rows that are not imported because the list says that they are invalid.
 LEFT_OUT_SENTENCES = {
     FindingKind.LEFT_OUT: ROW_NOT_READ,
