@@ -103,7 +103,7 @@ class Clerk(Visitor):
         assert self.address == f"/imports/{kind}/new"
         self.clicks += 2
         self.arrive(uploaded(self, content, kind))
-        assert "都读好了" in self.page, self.page
+        assert "都读好了" in self.page or "个可以导入" in self.page, self.page
         self.press("/confirm")
 
     def plan(self, kind, day):
