@@ -11,7 +11,7 @@ from tests.cast import one, unit
 from tests.log import logged
 from tests.meetings.duties.helpers import YEAR, bare, enable, final, kind_id, unit_id
 from tests.meetings.helpers import committed, kinds_of, loaded
-from tests.meetings.papers.helpers import name_of
+from tests.meetings.papers.helpers import name_of, rows_in
 from tests.meetings.posts import of_facts
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import day
@@ -127,7 +127,7 @@ def test_brief_record_is_corrected_on_one_page_and_versions_show_the_changes(vis
     page = feng.open("/meetings/1")
     assert [words in page for words in ("更正并重新定稿", "还要补齐", "提交主持人确认")] == [True, False, False]
     form = feng.open(entry)
-    assert form.html.count("（选填）") == 3, "the name, the time and the number"
+    assert form.html.count("（选填）") == 4, "the name, the place, the time and the number"
     assert itemgetter("expected", "present", "starts")(form.form(entry)["fields"]) == ("12", "10", "14:30")
     assert "实到人数不能多于应到人数" in feng.submit(form, entry, status=422, present="99")
     in_db(lambda: final("东一", ON.replace(day=1)))
@@ -186,3 +186,14 @@ def test_first_quarter_life_meeting_can_count_for_the_previous_year(visitor, in_
         feng.fill_in("/meetings/1/reopening", reason="抄错")
         feng.fill_in(entry, **typed)
         assert f"组织生活会，{year}年" in feng.open("/meetings/1")
+
+
+def test_place_and_theme_of_a_brief_record_reach_the_list_and_survive_corrections(in_db, visitor, path, fields):
+    feng = visitor("feng")
+    address = feng.fill_in(path, title="重温入党誓词", place="村史馆", **fields).location
+    key = int(address.rpartition("/")[2])
+    for present, sent, listed in (("9", {}, "村史馆"), ("8", {"place": None}, "村史馆"), ("7", {"place": ""}, None)):
+        in_db(lambda: reopen(loaded(key), "抄错"))
+        feng.fill_in(f"{address}/entry", present=present, **sent)
+        rows = rows_in(feng.client.get(f"/meetings/list.xlsx?year={ON.year}"))
+        assert [row[-2:] for row in rows if row[1] == f"{ON}"] == [[listed, "重温入党誓词"]], sent

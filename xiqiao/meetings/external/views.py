@@ -52,7 +52,8 @@ class BriefForm(Form):
     expected = IntegerField("应到人数", [Optional(), PEOPLE_RANGE], description="不填的，按当天的名册")
     present = IntegerField("实到人数", [not_blank("请填写实到人数。"), PEOPLE_RANGE])
     kept_at = text_field("材料存放处", 100, "请写明纸质记录在哪里。", hint="例如：支部档案柜2026年会议记录本第12页")
-    title = text_field("会议名称", 60, hint="不填就用类别作名称")
+    title = text_field("名称或主题", 60, hint="主题党日写主题；不填就用类别作名称")
+    place = text_field("地点", 100)
     starts = ClockField("开始时间", [Optional()], description="知道的才填，例如 19:30")
     number = ordinal_field()
     is_another = BooleanField("确实是另一次会议")
@@ -70,6 +71,7 @@ class BriefForm(Form):
             year=outline.day.year - 1 if self.is_for_last_year.data else None,
             expected=self.expected.data,
             present=self.present.data,
+            place=self.place.data or "",
             kept_at=self.kept_at.data,
             number=self.number.data or 0,
         )
@@ -143,6 +145,7 @@ def correction_values(meeting: Meeting) -> SimpleNamespace:
         "starts": minute_of(sitting.starts_at) or None,
         "expected": meeting.expected,
         "present": meeting.present,
+        "place": sitting.place,
         "kept_at": meeting.kept_at,
         "number": meeting.number,
         "is_for_last_year": sitting.year == sitting.day.year - 1,
