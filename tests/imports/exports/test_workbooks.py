@@ -54,12 +54,12 @@ def test_exported_sheet_has_the_expected_layout_and_cell_types():
         "B3 =1+1 f 0.0",
         "C3 2 n General",
         "A4 字字字字 s @",
-        "A5 尾 s @",
+        "A6 尾 s @",
     ]
     assert len(page["A4"].value) == 32_000
     assert [cell.value for cell in cells if cell.font.bold] == ["题", "甲", "乙", "丙"]
     assert [cell.value for cell in cells if not cell.border.top.style] == ["题", "尾"]
-    assert (page.freeze_panes, page.print_title_rows, page.print_area) == ("B3", "$2:$2", "'表'!$A$1:$C$5")
+    assert (page.freeze_panes, page.print_title_rows, page.print_area) == ("B3", "$2:$2", "'表'!$A$1:$C$6")
     setup = page.page_setup
     assert (setup.orientation, setup.paperSize, page.sheet_properties.pageSetUpPr.fitToPage, setup.fitToHeight) == (
         "landscape",
@@ -131,3 +131,13 @@ def test_import_template_with_many_columns_uses_narrower_widths():
     for times, widest in ((3, 26), (8, 12)):
         importer.columns = Lecturers.columns * times
         assert max(widths(pages_of(list_workbook(importer))[0])) == widest
+
+
+def test_filter_covers_header_and_data_without_total_or_footer():
+    sheets = [
+        Sheet("表", ["甲", "乙"], [["一", 1]], "题", ["尾"], total=["合计", 1]),
+        Sheet("定", ["甲"], [[1]], is_sortable=False),
+    ]
+    page, fixed = pages_of(write_workbook(sheets))
+    assert [row[0] for row in page.values] == ["题", "甲", "一", "合计", None, "尾"]
+    assert (page.auto_filter.ref, fixed.auto_filter.ref) == ("A2:B3", None)

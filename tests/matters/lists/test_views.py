@@ -60,7 +60,7 @@ def test_exported_matter_list_is_sorted_by_nearest_deadline(visitor, in_db, matt
     page = wen.open("/matters?state=all&lamp=on_time")
     assert [f'"/matters/{key}"' in page for key in (1, 2, 3, 4)] == [True, True, False, False], "1 was filed today"
     book = load_workbook(io.BytesIO(wen.client.get("/matters/list.xlsx?state=all&track=small").data))
-    rows = list(book.active.values)[2:-1]
+    rows = list(book.active.values)[2:-2]
     begun_on, due_on = str(today()), str(in_db(lambda: load(2).due_on))
     assert rows[1][:4] + rows[1][7:11] == (
         f"{today().year}-2",

@@ -70,9 +70,9 @@ def name_of(answer) -> str:
 
 
 def rows_in(answer):
-    """Return the rows of the first sheet below its title and headers."""
+    """Return the filled rows of the first sheet below its title and headers."""
     book = load_workbook(io.BytesIO(answer.data))
-    return [list(row) for row in book.active.iter_rows(min_row=3, values_only=True)]
+    return [list(row) for row in book.active.iter_rows(min_row=3, values_only=True) if any(row)]
 
 
 def sheets_in(answer, year):
@@ -80,5 +80,7 @@ def sheets_in(answer, year):
     lines = []
     for sheet in load_workbook(io.BytesIO(answer.data)):
         lines.append(f"# {sheet.title}")
-        lines += ["|".join("" if cell is None else str(cell) for cell in row).rstrip("|") for row in sheet.values]
+        lines += [
+            "|".join("" if cell is None else str(cell) for cell in row).rstrip("|") for row in sheet.values if any(row)
+        ]
     return "\n".join(lines).replace(str(today()), "TODAY").replace(str(year), "YEAR")

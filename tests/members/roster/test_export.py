@@ -60,7 +60,7 @@ def test_roster_export_is_logged_and_shows_who_exported_it_and_why(visitor, in_d
     in_db(lambda: setattr(one(Member, name="关树根"), "note", "木工"))
     rows = cells_of(exported(visitor))
     assert rows[0][0] == "中共西樵镇樵东村东一经济社支部委员会党员名册"
-    assert len(rows) == 2 + 10 + 1
+    assert len(rows) == 2 + 10 + 2
     assert rows[1] == ["姓名", "性别", "出生年月", "支部", "党小组", "身份", "入党日期", "转正日期", "备注"]
     assert "林素芬" in rows[-1][0]
     assert "上报区委组织部" in rows[-1][0]

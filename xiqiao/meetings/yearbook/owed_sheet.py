@@ -17,7 +17,8 @@ from xiqiao.meetings.yearbook.figures import (
 )
 
 _LEGEND = (
-    f"应开是全年的次数，含还没有到期的。“{NO_FIGURE}”是不用开，例如不设支委会、党小组；空格是这一年都没有计入应开。"
+    f"应开是全年的次数，含还没有到期的。“{NO_FIGURE}”是不用开，例如正式党员少、不设支委会；"
+    f"党小组会下面的“{NO_FIGURE}”是没有登记党小组，或者登记不满一个整月。空格是这一年都没有计入应开，原因见最后一列。"
     "已开只计已定稿的记录，含党小组的、多开的和补录的，多开的不抵别的时间。"
 )
 
@@ -51,7 +52,8 @@ def owed_sheet(figures: YearFigures) -> Sheet:
     return Sheet(
         "应开和已开",
         ["所属", "单位", *heads, "还没有记录的", "未计入应开的"],
-        [*rows, ["合计", "", *(cell for key in keys for cell in _owed_and_held(all_lines[key])), "", ""]],
+        rows,
+        total=["合计", "", *(cell for key in keys for cell in _owed_and_held(all_lines[key])), "", ""],
         title=f"{figures.unit.short_name}{figures.year}年组织生活应开、已开情况",
         footer=[*filter(None, notes)],
         frozen_columns=2,

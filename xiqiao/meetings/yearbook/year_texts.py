@@ -112,7 +112,8 @@ def year_workbook(figures: YearFigures) -> bytes:
     sheet = Sheet(
         "年度情况",
         ["所属", "单位", *total],
-        [*rows, ["合计", "", *total.values()]],
+        rows,
+        total=["合计", "", *total.values()],
         title=f"{figures.unit.short_name}{figures.year}年度情况",
         footer=[
             f"支部数、党员数是{day(figures.last_day)}的。按单位顺序排列，不作排名。",
