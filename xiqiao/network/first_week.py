@@ -23,6 +23,7 @@ from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.imports.batches.next_steps import NextStep, steps_after, steps_before
 from xiqiao.imports.batches.queries import staged_rows
 from xiqiao.imports.models import Batch, StagedRow
+from xiqiao.meetings.duties.committees import committee_registrations
 from xiqiao.meetings.models import Meeting, Source
 from xiqiao.members.models import PRESENT, Member, Post, PostKind
 from xiqiao.members.register.queries import posts_on
@@ -84,7 +85,6 @@ def setup_steps(on: date) -> list[FirstWeekStep]:
     is_enabled = Unit.enabled_on.is_not(None)
     units_url = _import_url("units")
     unit_step = partial(_step, model=Unit, condition=_holds_meetings())
-    grouping = _grouping_step()
     # Lists never change the town's own row, and the committee of a 街道 is not elected.
     lower_step = partial(_step, model=Unit, condition=and_(_holds_meetings(), Unit.parent_id.is_not(None)))
     return [
@@ -93,7 +93,7 @@ def setup_steps(on: date) -> list[FirstWeekStep]:
         lower_step("单位登记了书记", is_done=has_secretary, action="导入职务", url=_import_url("posts")),
         lower_step("单位登记了本届和换届日期", is_done=has_term, action="导入换届时间", url=units_url),
         unit_step("单位填了启用日期", is_done=is_enabled, action="填写启用日期", url=url_for("first_week.enable")),
-        *([grouping] if grouping.total else []),
+        *(step for step in (_committees_step(is_branch, on), _grouping_step()) if step.total),
         _clerks_step(is_branch, on),
         _activation_step(),
     ]
@@ -112,6 +112,20 @@ def _is_named() -> bool:
 def _naming_step() -> FirstWeekStep:
     url = url_for("first_week.town_name" if may("import_units") else "first_week.first_week")
     return FirstWeekStep("确定镇（街道）名称", done=int(_is_named()), total=1, action="填写名称", url=url)
+
+
+def _committees_step(is_branch: ColumnElement[bool], on: date) -> FirstWeekStep:
+    """Count only the branches that have enough full members for a 支委会."""
+    registrations = committee_registrations(on)
+    step = _step(
+        "应设支委会的支部登记了支委",
+        Unit,
+        and_(is_branch, Unit.id.in_(registrations)),
+        is_done=Unit.id.in_([unit_id for unit_id, is_registered in registrations.items() if is_registered]),
+        action="导入职务",
+        url=_import_url("posts"),
+    )
+    return replace(step, hint="没有登记支委的，支委会不计入应开。任职日期请按实际的填，从那以后的第一个整月起计。")
 
 
 def _grouping_step() -> FirstWeekStep:

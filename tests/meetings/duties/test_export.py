@@ -141,7 +141,7 @@ def test_the_workbook_of_a_village_has_totals_and_the_duties_that_are_not_met(vi
 主题党日|YEAR年4月|YEAR-04-30|2|2|逾期
 主题党日|YEAR年5月|YEAR-05-31|2|1|逾期
 主题党日|YEAR年6月|YEAR-06-30|2|2|逾期
-说明：温家兴 于 TODAY 导出。一般要开的会，记录定稿后才计；不作排名。
+说明：温家兴 于 TODAY 导出。一般要开的会，记录定稿后才计；不作排名。未计入应开（没有登记支委）：1 个支部的支委会 1 次。
 # 待办和逾期
 中共西樵镇樵东村总支部委员会YEAR年第2季度应开会议：待办和逾期
 单位|会议|时间|截止|应开次数|情况|还差次数|记录日期|不计的原因
@@ -150,7 +150,7 @@ def test_the_workbook_of_a_village_has_totals_and_the_duties_that_are_not_met(vi
 东二|主题党日|YEAR年5月|YEAR-05-31|2|逾期|2
 东一|主题党日|YEAR年6月|YEAR-06-30|2|逾期|1|YEAR-06-09
 东二|主题党日|YEAR年6月|YEAR-06-30|2|逾期|2
-说明：温家兴 于 TODAY 导出。一般要开的会，记录定稿后才计；不作排名。"""
+说明：温家兴 于 TODAY 导出。一般要开的会，记录定稿后才计；不作排名。未计入应开（没有登记支委）：1 个支部的支委会 1 次。"""
     )
     assert f"list.xlsx?year={LAST}&amp;quarter=2" in wen.open(address.replace("/list.xlsx", ""))
     for most, status in ((5, 200), (4, 409)):

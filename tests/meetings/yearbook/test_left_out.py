@@ -9,7 +9,7 @@ import time_machine
 from openpyxl import load_workbook
 
 from tests.cast import unit
-from tests.meetings.duties.helpers import YEAR, bare, begin, enable, final
+from tests.meetings.duties.helpers import YEAR, bare, begin, enable, final, sit_on_committee
 from tests.meetings.helpers import at, kinds_of
 from tests.meetings.papers.helpers import rows_in, sheets_in
 from tests.visitor import links_on
@@ -43,6 +43,7 @@ def ids(in_db):
 def table_of(answer, position):
     """Return the rows of a sheet as dicts by the name in the second column, and the whole text of its first column."""
     _, heads, *rows = load_workbook(io.BytesIO(answer.data)).worksheets[position].values
+    rows = [row for row in rows if any(row)]
     return {row[1] or row[0]: dict(zip(heads, row, strict=True)) for row in rows}, "".join(row[0] for row in rows)
 
 
@@ -169,3 +170,24 @@ def test_list_of_records_counts_a_life_meeting_in_the_year_it_was_held_for(ids, 
         assert {row[2] for row in rows} == titles, (year, kind)
         assert footer[0].endswith(f"年度={year}。")
     assert "有 6 份记录" in lin.open(f"/meetings/books/1?year={YEAR}").words
+
+
+def test_large_branch_without_registered_committee_is_named_until_it_has_one(visitor, in_db):
+    with in_db:
+        bare()
+        enable("东一", "东二")
+    lin, feng = visitor("lin"), visitor("feng")
+
+    def state():
+        rows, _ = table_of(lin.client.get(f"/meetings/books/1/figures.xlsx?year={YEAR}"), 1)
+        return (
+            [rows[name]["支委会\n应开"] for name in ("东一", "东二")],
+            rows["东一"]["未计入应开的"],
+            "1 个支部的支委会未计入（没有登记支委）：东一" in lin.open("/"),
+            "东一没有登记支委" in feng.open("/"),
+            "应设支委会的支部登记了支委 0 / 1" in lin.open("/first-week").words,
+        )
+
+    assert state() == ([None, "—"], "没有登记支委：支委会 12 次", True, True, True)
+    in_db(lambda: sit_on_committee("东一"))
+    assert state() == ([12, "—"], None, False, False, False)

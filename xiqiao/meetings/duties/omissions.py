@@ -2,8 +2,11 @@
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
 
+from xiqiao.core.display.formatting import first_five
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.core.times.spans import within
 from xiqiao.meetings.duties.rules import Debtor, Duty, Omission
 from xiqiao.meetings.policy import parent_path
 
@@ -35,3 +38,14 @@ def omissions_text(duties: Iterable[Duty], names: Mapping[str, str], *, counts_b
         branches = f"{branch_count} 个支部的" if counts_branches else ""
         sentences.append(f"未计入应开（{omission.label}）：{branches}{omitted_meetings_text(omitted, names)}。")
     return "".join(sentences)
+
+
+def unregistered_committees_text(duties: Iterable[Duty], on: date) -> str:
+    """Name the branches whose 支委会 is left out on that day and still has no registered members; "" without any."""
+    names = {
+        duty.debtor.unit_id: duty.debtor.name
+        for duty in duties
+        if duty.why_not and duty.debtor.large and duty.period.since <= on <= duty.period.until
+        if duty.omission is Omission.NO_SEATS and not within((on, on), duty.debtor.committee)
+    }
+    return f"{first_five(names.values())}没有登记支委，支委会未计入应开。" if names else ""
