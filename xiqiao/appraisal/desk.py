@@ -26,6 +26,7 @@ from xiqiao.appraisal.objections.queries import (
 )
 from xiqiao.appraisal.objections.station_star import objection_address, shown_stars
 from xiqiao.appraisal.results.models import SignOff
+from xiqiao.appraisal.results.star_labels import published_star_label
 from xiqiao.appraisal.rounds.open_work import running_rounds
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.schedule import planned_end
@@ -166,9 +167,10 @@ def _station_items(account: Account) -> Iterator[TodoItem]:
 def _corrected_star_items(account: Account) -> Iterator[TodoItem]:
     """Yield the stations whose star changed after they were told it, also through another station's objection."""
     for station in db.session.scalars(corrected_stations(account, today())).all():
+        label = published_star_label(station.round_id, station.id, shown_stars(station.round)[station.id])
         yield appraisal_todo(
             f"星级有更正：{station.name}",
-            detail=f"{short_title(station.round.title)}，更正为{STARS[shown_stars(station.round)[station.id]]}",
+            detail=f"{short_title(station.round.title)}，更正为{label}",
             action="查看",
             url=url_for("station_star.show", station_id=station.id),
             due=last_day_to_object(station),

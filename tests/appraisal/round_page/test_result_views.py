@@ -65,7 +65,7 @@ def test_station_with_too_few_judges_gets_no_score_in_pages_and_papers(in_db, vi
         assert "评委c" not in "".join(block.text for block in signed_list(round_, valid_set(round_)).blocks)
     lin = visitor("lin")
     assert "评委不足，原来的星级不变" in lin.open("/stations/1/star")
-    assert "2 未评上星级 评委不足" in downloaded(lin, "/rounds/1/results/sheet.docx")
+    assert "2 未评定 评委不足" in downloaded(lin, "/rounds/1/results/sheet.docx")
     assert "还没有结果" in lin.open("/stations/2/star"), "it has left"
     assert "没有已经提交的评分表" in lin.open("/rounds/1/results/stations/2/sheets.docx", status=409)
     assert summary_of(lin)["F2"].value == "评委不足"

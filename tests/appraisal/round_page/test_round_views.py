@@ -46,9 +46,9 @@ OFFERED = {
         "judge-b": f"进入评分 {PANEL} 申报本人回避 实地评分日程 试评 {SHEETS}",
         "ji": f"{PANEL} 实地评分日程",
     },
-    closed: {"chen": f"打印签字表 下载签字表 {PANEL} 异议 得分和评分底稿 评委诊断 终止评定"},
+    closed: {"chen": f"打印签字表 下载签字表 {PANEL} 异议 下载得分一览表 得分和评分底稿 评委诊断 终止评定"},
     announced: {
-        "lin": f"下载情况通报 下载全部反馈单 {PANEL} 退回评分表 {SHEETS} 公示稿 异议 得分和评分底稿 评委诊断 "
+        "lin": f"下载情况通报 下载全部反馈单 下载得分一览表 {PANEL} 退回评分表 {SHEETS} 公示稿 异议 下载得分一览表 得分和评分底稿 评委诊断 "
         "登记加分 登记减分 登记一票否决",
         "feng": "查看公示",
         "judge-b": f"查看公示 {PANEL} {SHEETS}",

@@ -14,6 +14,7 @@ from sqlalchemy.orm import joinedload, selectinload
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, Decision, Publication, PublicationKind
 from xiqiao.appraisal.results.review import decisions_of
+from xiqiao.appraisal.results.star_labels import published_star_label, star_label_at
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import STAGE_DAYS
 from xiqiao.calendar.days.holidays import known_days
@@ -75,6 +76,14 @@ class UnpublishedStar:
     station: Station
     published_star: int
     decision: Decision
+
+    @property
+    def published_label(self) -> str:
+        return published_star_label(self.station.round_id, self.station.id, self.published_star)
+
+    @property
+    def decided_label(self) -> str:
+        return star_label_at(self.station.id, self.decision.decided_star)
 
 
 def unpublished_stars(round_: Round) -> Sequence[UnpublishedStar]:

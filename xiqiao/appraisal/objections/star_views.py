@@ -21,6 +21,7 @@ from xiqiao.appraisal.objections.station_star import amendments_about, earlier_m
 from xiqiao.appraisal.queries import station_for
 from xiqiao.appraisal.results.models import Objection
 from xiqiao.appraisal.results.review import decisions_about
+from xiqiao.appraisal.results.star_labels import amended_star_text, star_label_at
 from xiqiao.appraisal.sheets.queries import judged_indicators, photographs_at
 from xiqiao.appraisal.stars.queries import earlier_records, past_stars_of, star_records
 from xiqiao.audit.record import record_access
@@ -94,6 +95,8 @@ def star_page(station: Station, *, open_at: str, form: Form | None = None) -> Re
         earlier=earlier,
         earlier_means=earlier_means(earlier, explained.lines, may_read_all=may_read_all) if earlier else {},
         amendments=amendments_about(station),
+        amended_star_text=amended_star_text,
+        star_label_at=star_label_at,
         records=records,
         history=past_stars_of(station.place_id),
         earlier_decisions=decisions_about(station.id)[1:] if may_read_all else [],

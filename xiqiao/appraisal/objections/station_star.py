@@ -19,6 +19,8 @@ from xiqiao.appraisal.results.explanation import next_star_text, steps_of_statio
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, Objection, PublicationKind, Result, ResultSet
 from xiqiao.appraisal.results.queries import results_of, valid_set
 from xiqiao.appraisal.results.review import decisions_about, decisions_of, is_valid_for
+from xiqiao.appraisal.results.star_labels import star_label_at
+from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.core.db import db
 
@@ -66,6 +68,15 @@ class ExplainedStar:
     steps: SimpleNamespace | None = None
     published_steps: Markup | None = None
     score_rows: Sequence[ScoreRow] = ()
+
+    @property
+    def starless_label(self) -> str:
+        """Name level 0. A star that awaits its correction is named by the results for which it was decided."""
+        if self.result is None or self.star != 0 or not self.is_under_correction:
+            return STARS[0]
+        station_id = self.result.station_id
+        decided_at = next((decision.at for decision in decisions_about(station_id) if not decision.decided_star), None)
+        return star_label_at(station_id, 0, decided_at)
 
     @property
     def letters(self) -> list[str]:

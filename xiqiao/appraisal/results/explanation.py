@@ -23,7 +23,7 @@ from xiqiao.appraisal.results.models import AdjustmentKind, Decision
 from xiqiao.appraisal.results.queries import results_of
 from xiqiao.appraisal.results.review import decisions_of
 from xiqiao.appraisal.results.scoring import Missed, rounded_text, two_places_text
-from xiqiao.appraisal.rounds.rules import DROPPED_WORDS, STARS, RoundRules, Star, TieStep
+from xiqiao.appraisal.rounds.rules import DROPPED_WORDS, STARS, UNRATED, RoundRules, Star, TieStep
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
@@ -120,6 +120,9 @@ def derivation_steps(
     letter; without it the judges stay anonymous.
     """
     derivation = derivation if judge_names else with_new_letters(derivation)
+    is_unrated = derivation["published"] is None and not derivation["vetoes"]
+    labels = (UNRATED, *STARS[1:]) if is_unrated else STARS
+    computed = computed_star_text(derivation["star"], is_undecided=derivation["is_undecided"])
     return SimpleNamespace(
         station=station,
         vetoes=derivation["vetoes"],
@@ -134,9 +137,10 @@ def derivation_steps(
         ties=list(_tie_lines(derivation, rules)),
         stars=_star_lines(derivation, rules),
         cap="" if rules.most is None else f"全部星级合起来最多 {rules.most} 个。",
-        computed=computed_star_text(derivation["star"], is_undecided=derivation["is_undecided"]),
+        computed=f"{UNRATED}（评委不足）" if is_unrated else computed,
         next_star=next_star_text(derivation, rules),
         decided=decided,
+        decided_label=labels[decided.decided_star] if decided else "",
         departs=decided is not None and decided.decided_star != derivation["star"],
     )
 

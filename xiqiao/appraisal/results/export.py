@@ -16,7 +16,7 @@ from xiqiao.appraisal.results.explanation import computed_star_text
 from xiqiao.appraisal.results.ledger import ASIDE, lines_of_ledger
 from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.models import ResultSet
-from xiqiao.appraisal.rounds.rules import STARS, RoundRules, rules_from
+from xiqiao.appraisal.rounds.rules import UNRATED, RoundRules, rules_from
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.exports.workbooks import Formula, Sheet, Value, write_workbook
@@ -35,7 +35,7 @@ LABEL_COLUMNS = 2
 def summary_document(round_: Round, results: ResultSet) -> bytes:
     """Build the workbook with the names of the indicators and the decided stars that still apply."""
     titles = {indicator.number: indicator.name for indicator in judged_indicators(round_)}
-    decided = {str(line.result.station_id): STARS[line.star] for line in lines_of(results) if line.decision}
+    decided = {str(line.result.station_id): line.star_label for line in lines_of(results) if line.decision}
     return summary_workbook(results.ledger, titles=titles, decided=decided)
 
 
@@ -65,12 +65,13 @@ def _summary_cells(result: Mapping[str, Any], lines: LedgerLines, rules: RoundRu
     name = next(station["name"] for station in lines["station"] if station["station"] == key)
     sheet_rows = [number for number, sheet in enumerate(lines["sheet"], FIRST_ROW) if sheet["station"] == key]
     star = computed_star_text(result["star"], is_undecided=result["undecided"])
-    if result["published"] is None:
-        return [name, len(sheet_rows), None, None, None, "评委不足", None, None, star]
     extras = grouped_rows((extra["kind"], extra["points"]) for extra in lines["extra"] if extra["station"] == key)
+    if result["published"] is None:
+        return [name, len(sheet_rows), None, None, None, "评委不足", None, None, star if extras["veto"] else UNRATED]
     total_column = get_column_letter(LABEL_COLUMNS + len(lines["indicator"]) + 1)
     # The ledger lists a station's sheets one after the other, so their rows form one range.
-    totals = f"{MARKS_SHEET}!{total_column}{sheet_rows[0]}:{total_column}{sheet_rows[-1]}"
+    # It is absolute, so that it stays with its station when the summary is sorted.
+    totals = f"{MARKS_SHEET}!${total_column}${sheet_rows[0]}:${total_column}${sheet_rows[-1]}"
     mean = f"=SUM({totals})/COUNT({totals})"
     if dropped := rules.dropped(len(sheet_rows)):
         extremes = "".join(f"-SMALL({totals},{rank})-LARGE({totals},{rank})" for rank in range(1, dropped + 1))
@@ -116,7 +117,7 @@ def _marks_sheet(lines: LedgerLines, titles: Mapping[str, str]) -> Sheet:
             name = stations[line["station"]]["name"]
             rows.append([name, line["judge"], *(None for _ in indicators), ASIDE[line["why"]]])
     heads = [titles.get(indicator["number"], indicator["number"]) for indicator in indicators]
-    return Sheet(MARKS_SHEET, ("站点", "评委", *heads, "总分"), rows, frozen_columns=LABEL_COLUMNS)
+    return Sheet(MARKS_SHEET, ("站点", "评委", *heads, "总分"), rows, frozen_columns=LABEL_COLUMNS, is_sortable=False)
 
 
 def total_formula(row: int, *, indicator_count: int) -> str:

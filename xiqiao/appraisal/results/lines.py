@@ -11,7 +11,6 @@ from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.results.models import AdjustmentKind, Decision, Result, ResultSet
 from xiqiao.appraisal.results.queries import results_of
 from xiqiao.appraisal.results.review import decisions_of, is_valid_for
-from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.core.db import db
 from xiqiao.organisation.models import first_level_of, path_order
@@ -37,7 +36,11 @@ class ResultLine:
     @property
     def is_unrated(self) -> bool:
         """Return whether too few judges came to rate the station, which then keeps its earlier star."""
-        return self.result.published is None and not self.star and not self.result.is_vetoed
+        return not self.star and self.result.is_unrated
+
+    @property
+    def star_label(self) -> str:
+        return self.result.star_label(self.star)
 
     @property
     def place(self) -> str:
@@ -54,7 +57,7 @@ class ResultLine:
             if points := Decimal(self.result.derivation[kind.value]):
                 yield f"{kind.label} {points_text(points)}", "info"
         if self.decision and self.decision.reason:
-            yield f"计算为{STARS[self.result.computed_star]}：{self.decision.reason}", "warn"
+            yield f"计算为{self.result.computed_label}：{self.decision.reason}", "warn"
         if self.result.is_undecided and self.decision is None:
             yield "待评审会决定", "warn"
         elif self.result.is_joint and self.is_ranked:

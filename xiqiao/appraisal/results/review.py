@@ -84,7 +84,7 @@ def decide_star(station: Station, star: int, *, reason: str = "", minute: str, b
     if star and result.is_vetoed:
         raise RuleBroken(f"{station.name}有一票否决，本年不评星级。否决不成立的，先撤回否决，再重新计算。", "star")
     if star != result.computed_star and not reason:
-        raise RuleBroken(f"计算星级是{STARS[result.computed_star]}，改为{STARS[star]}要写明理由。", "reason")
+        raise RuleBroken(f"计算星级是{result.computed_label}，改为{STARS[star]}要写明理由。", "reason")
     if result.is_undecided and not reason:
         raise RuleBroken(f"{station.name}在名额边缘并列，要写明评审会怎样决定。", "reason")
     previous = decisions_of(round_.id).get(station.id)
@@ -95,8 +95,8 @@ def decide_star(station: Station, star: int, *, reason: str = "", minute: str, b
         "star.decided",
         by=by,
         about=station,
-        computed=STARS[decision.computed_star],
-        decided=STARS[star],
+        computed=result.computed_label,
+        decided=result.star_label(star),
         reason=reason,
         minute=minute,
     )

@@ -12,6 +12,7 @@ from xiqiao.appraisal.objections.station_star import shown_stars
 from xiqiao.appraisal.policy import PUBLISHED
 from xiqiao.appraisal.results.progress import grid_of, progress_of
 from xiqiao.appraisal.results.queries import valid_set
+from xiqiao.appraisal.results.star_labels import unrated_labels
 from xiqiao.appraisal.round_page.buttons import more_acts
 from xiqiao.appraisal.round_page.next_steps import next_step
 from xiqiao.appraisal.round_page.review_part import default_minute, prepare_sign_form, review_values
@@ -66,6 +67,7 @@ def round_page(
     elif shows_results and (results := valid_set(round_)):
         prepare_sign_form(signing, round_)
         details |= review_values(round_, results, sign_form=signing, vote_forms=votes)
+    stars = _readable_stars(round_, stations)
     return render_page(
         "appraisal/round_page/round.html",
         max(form.status for form in (opinion, signing, *votes.values())),
@@ -75,7 +77,8 @@ def round_page(
         next_step=next_step(round_, to_review),
         more_acts=more_acts(round_),
         stations=stations,
-        stars=_readable_stars(round_, stations),
+        stars=stars,
+        unrated=unrated_labels(round_) if 0 in stars.values() else {},
         public_counts=Counter(shown_stars(round_).values()) if round_.stage in PUBLISHED and not shows_results else {},
         to_review=to_review,
         totals=self_totals(stations) if round_.switches.screens else {},

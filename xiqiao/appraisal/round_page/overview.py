@@ -1,32 +1,38 @@
 """得分一览表: the results as plain numbers, to be forwarded. It holds no judge's own marks and no reasons."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.notices.queries import latest_publication, unpublished_stars
+from xiqiao.appraisal.notices.queries import last_objection_day, latest_publication, unpublished_stars
 from xiqiao.appraisal.objections.indicator_lines import StationMarks, marks_by_station
 from xiqiao.appraisal.policy import PUBLISHED
 from xiqiao.appraisal.results.lines import ResultLine
-from xiqiao.appraisal.results.models import PublicationKind, ResultSet
+from xiqiao.appraisal.results.models import PublicationKind, Result, ResultSet
 from xiqiao.appraisal.results.papers import lines_by_station
+from xiqiao.appraisal.round_page.overview_notes import recount_notes, row_remarks
+from xiqiao.appraisal.round_page.papers import issue_day
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.indicators import points_text
+from xiqiao.appraisal.rubrics.models import Indicator, item_of
 from xiqiao.appraisal.rubrics.parts import line_names
-from xiqiao.appraisal.settings import LEAST_JUDGES
+from xiqiao.appraisal.rules_in_words import rule_sections
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.appraisal.sign_offs.actions import step_to_sign, waiting_sign_off
 from xiqiao.appraisal.sign_offs.signed_lists import has_outdated_signature, is_computed_after_signing
 from xiqiao.appraisal.stars.queries import stars_before
+from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import day, moment
 from xiqiao.imports.exports.workbooks import Sheet, Value, write_workbook
+from xiqiao.organisation.town_names import town_names
 
-_HOW_COUNTED = (
-    "评委打分的项是计入的评委的平均分，其余的项是录入或由系统提取的分。"
-    "各项按考评表的分值，保留两位小数；有折算、权重或不适用的，得分不等于各项直接相加。"
-    f"计入的评委不到 {LEAST_JUDGES} 名的，不列评委的平均分。原星级空着的，系统里没有以前的星级。按村（社区）顺序排列。"
+_LABEL_HEADS = ("村（社区）", "站点")
+_TIES_NOTE = "同分时比较的分数（含去掉的评委）和表决的票数不在本表里，不能用本表复算；备注写明名额是按哪一步定的。"
+_LEGEND = (
+    "一票否决的不评星级，不占名额。星级空着的，是评委不足（未评定，原来的星级不变）或者待评审会决定。"
+    "名额按改定以前的星级计；评审会的理由不列入本表。原星级空着的，系统里没有以前的星级。按村（社区）顺序排列。"
 )
 
 
@@ -36,26 +42,45 @@ def overview_workbook(round_: Round, results: ResultSet) -> bytes:
     numbers = [indicator.number for indicator in names]
     marks = marks_by_station(results)
     old_stars = {place_id: STARS[star] for place_id, star in stars_before(round_).items()}
+    lines = lines_by_station(results)
+    station_results = [line.result for line in lines]
+    rules = round_.rules
     rows = [
         [
             line.village,
             line.name,
             *_points(line, marks[line.result.station_id], numbers),
-            *_stars(line, old_stars.get(line.result.station.place_id)),
+            _star(line),
+            old_stars.get(line.result.station.place_id),
+            "、".join(row_remarks(line, station_results, rules)),
         ]
-        for line in lines_by_station(results)
+        for line in lines
     ]
     heads = [f"{name}\n{points_text(indicator.most)}分" for indicator, name in names.items()]
-    state = _signature_text(round_, results)
+    town = town_names(issue_day(round_, results)).name
+    title = round_.title if town in round_.title else town + round_.title
+    source = f"{town}，第 {results.number} 次计算，{moment(results.made_at)}，校验码 {results.digest[:8]}。"
+    notes = (*_method_notes(round_, names, station_results), _LEGEND, source)
     sheet = Sheet(
         "一览表",
-        ("村（社区）", "站点", *heads, "加分", "减分", "得分", "星级", "原星级", "备注"),
+        (*_LABEL_HEADS, *heads, "加分", "减分", "得分", "星级", "原星级", "备注"),
         rows,
-        title=f"{round_.title}得分一览表（{state}）",
-        footer=[_HOW_COUNTED, f"第 {results.number} 次计算，{moment(results.made_at)}，校验码 {results.digest[:8]}。"],
-        frozen_columns=2,
+        title=f"{title}得分一览表（{_signature_text(round_, results)}）",
+        footer=[f"注：{note}" for note in notes],  # by this label, an import of the stars skips them
+        frozen_columns=len(_LABEL_HEADS),
     )
     return write_workbook([sheet])
+
+
+def _method_notes(round_: Round, names: Mapping[Indicator, str], results: Sequence[Result]) -> Iterator[str]:
+    """Yield how to recompute a row, and then the round's rules in the words of its 评定办法."""
+    is_rounded = round_.has_rounded_weights
+    items = {item_of(indicator, has_rounded_weights=is_rounded): name for indicator, name in names.items()}
+    yield from recount_notes(items, results, first_column=len(_LABEL_HEADS) + 1)
+    rules = round_.rules
+    yield from map("".join, rule_sections(rules, "", list(names), has_rounded_weights=is_rounded).values())
+    if rules.ties and rules.ranks(len(results)):
+        yield _TIES_NOTE
 
 
 def _points(line: ResultLine, marks: StationMarks, numbers: Sequence[str]) -> list[Value]:
@@ -69,18 +94,9 @@ def _points(line: ResultLine, marks: StationMarks, numbers: Sequence[str]) -> li
     return [*map(means.get, numbers), float(steps["bonus"]), float(steps["malus"]), Decimal(result.published)]
 
 
-def _stars(line: ResultLine, old_star: str | None) -> list[Value]:
-    """Return the star, the last star, and the remarks that explain a star which does not follow from the score."""
-    result = line.result
-    is_open = result.is_undecided and line.decision is None
-    remarks = {
-        "一票否决": result.is_vetoed,
-        "评委不足": result.published is None,
-        "待评审会决定": is_open,
-        "评审会改定": line.star != result.computed_star,
-    }
-    star = None if line.is_unrated or is_open else STARS[line.star]
-    return [star, old_star, "、".join(remark for remark, applies in remarks.items() if applies)]
+def _star(line: ResultLine) -> str | None:
+    is_open = line.result.is_undecided and line.decision is None
+    return None if line.is_unrated or is_open else STARS[line.star]
 
 
 def _signature_text(round_: Round, results: ResultSet) -> str:
@@ -92,7 +108,10 @@ def _signature_text(round_: Round, results: ResultSet) -> str:
     if round_.stage in PUBLISHED:
         publication = latest_publication(round_.id, PublicationKind.SUMMARY)
         is_published = publication and publication.set_id == results.id and not unpublished_stars(round_)
-        return "已签字，公示中" if is_published else "公示以后有改动，改动未签字"
+        if not is_published:
+            return "公示以后有改动，改动未签字"
+        last_day = last_objection_day(round_.id)
+        return "已签字，公示已期满，待定级" if last_day and last_day < today() else "已签字，公示中"
     if round_.signed_on:
         return _signed_list_text(round_, results, round_.signed_on)
     step = step_to_sign(round_)

@@ -1,6 +1,7 @@
 """Papers of a round whose stars are given: its 情况通报, and the 反馈单 of all stations."""
 
 from collections.abc import Iterator, Sequence
+from datetime import date
 from decimal import Decimal
 from math import ceil
 
@@ -33,10 +34,14 @@ _FACT_HEIGHT = 23
 _POINTS_PER_MM = 72 / 25.4
 
 
-def _issuer(round_: Round, results: ResultSet) -> Signed:
-    """Return the office, with the day on which the stars were given or last recomputed."""
+def issue_day(round_: Round, results: ResultSet) -> date:
+    """Return the day on which the stars were given or last recomputed."""
     given_on = round_.signed_on if round_.is_signed and round_.signed_on else local(round_.stage_since).date()
-    issued_on = max(given_on, local(results.made_at).date())
+    return max(given_on, local(results.made_at).date())
+
+
+def _issuer(round_: Round, results: ResultSet) -> Signed:
+    issued_on = issue_day(round_, results)
     return Signed(f"{town_names(issued_on).name}党建工作办公室", day(issued_on))
 
 

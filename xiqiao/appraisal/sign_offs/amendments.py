@@ -19,7 +19,7 @@ from xiqiao.appraisal.notices.actions import (
 from xiqiao.appraisal.notices.queries import amendments_of, end_of_notice, published_notice, unpublished_stars
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, PublicationKind
 from xiqiao.appraisal.results.queries import required_set
-from xiqiao.appraisal.rounds.rules import STARS
+from xiqiao.appraisal.results.star_labels import amended_star_text
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import CONTACT
 from xiqiao.appraisal.sign_offs.actions import sign_first, sign_second
@@ -113,7 +113,7 @@ def amendment_paper(amendment: Amendment, day: date) -> Paper:
     until = amendment.until or end_of_notice(amendment.round, day).day
     sentences = (
         f"{text.day(clock.local(notice.at))}发布的{title}结果公示，有 {len(amendment.stars)} 个站点的星级更正如下：",
-        *map(_amended_star_text, amendment.stars),
+        *(_station_sentence(amendment, star) for star in amendment.stars),
         f"更正依据：评审会会议纪要（{amendment.sign_off.minute}）。",
         f"更正的站点重新公示，时间：{notice_period_text(amendment.round, day, until=until)}。"
         f"对更正有异议的，请在这段时间内实名向{in_force(CONTACT, day)}反映。",
@@ -122,6 +122,6 @@ def amendment_paper(amendment: Amendment, day: date) -> Paper:
     return letter_paper(f"{title}结果公示更正公告", [*map(paragraph, sentences)], day)
 
 
-def _amended_star_text(star: AmendedStar) -> str:
-    change = f"由{STARS[star.old_star]}更正为{STARS[star.new_star]}"
+def _station_sentence(amendment: Amendment, star: AmendedStar) -> str:
+    change = amended_star_text(amendment, star)
     return f"{star.station.name}（{star.station.unit_name}）{change}。理由：{star.reason.rstrip('。')}。"

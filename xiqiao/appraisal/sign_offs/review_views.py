@@ -21,7 +21,6 @@ from xiqiao.appraisal.results.review import (
     proposed_minute,
     refuse_unreviewable,
 )
-from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.queries import indicators_of
@@ -152,7 +151,7 @@ def decide(round_id: int, station_id: int) -> Response:
     line = next((line for line in lines_of(results) if line.result.station_id == station_id), None) or abort(404)
     station = line.result.station
     form = StarForm(data={"star": line.star, "minute": latest_minute(round_)})
-    form.star.choices = choices((level, STARS[level]) for level in possible_stars(round_))
+    form.star.choices = choices((level, line.result.star_label(level)) for level in possible_stars(round_))
 
     def save_decision() -> None:
         decide_star(

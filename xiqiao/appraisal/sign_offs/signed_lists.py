@@ -9,7 +9,7 @@ from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.models import Decision, ResultSet
 from xiqiao.appraisal.results.queries import refuse_outdated, valid_set
 from xiqiao.appraisal.results.review import SIGNED_LIST, decide_as_computed
-from xiqiao.appraisal.rounds.rules import STARS
+from xiqiao.appraisal.results.star_labels import star_label_at
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sign_offs.actions import prepare_sign_off
 from xiqiao.appraisal.sign_offs.blockers import star_blockers
@@ -76,13 +76,16 @@ def changes_since_signing(round_: Round, results: ResultSet) -> list[str]:
     signed = select(Decision.station_id, Decision.decided_star).join(Station).order_by(Decision.number)
     signed = signed.where(Station.round_id == round_.id, Decision.at <= _signing_moment(round_).scalar_subquery())
     signed_stars = dict(db.session.execute(signed).all())
+    signed_at = db.session.scalar(_signing_moment(round_))
     changes = []
     for line in lines_of(results):
-        signed_star = signed_stars.get(line.result.station_id, line.star)
+        station_id = line.result.station_id
+        signed_star = signed_stars.get(station_id, line.star)
         if line.decision is None and line.result.is_undecided:
             changes.append(f"{line.name}待评审会决定")
         elif line.star != signed_star:
-            changes.append(f"{line.name}由{STARS[signed_star]}变为{STARS[line.star]}")
+            old_label = star_label_at(station_id, signed_star, signed_at)
+            changes.append(f"{line.name}由{old_label}变为{star_label_at(station_id, line.star)}")
     return changes
 
 
