@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import select
 
 from tests.actions import cancel_event, plan_event, publish_event, restore_event
-from tests.calendar.helpers import at, drawn_up, hush, invited, published, put_off, run_jobs
+from tests.calendar.helpers import at, drawn_up, edit, hush, invited, loaded, published, put_off, run_jobs
 from tests.cast import one
 from tests.days import soon
 from tests.helpers import cases
@@ -16,6 +16,7 @@ from tests.rulebook.rules import set_rule
 from xiqiao.calendar.days.texts import event_time_text, short_day
 from xiqiao.calendar.events import digest
 from xiqiao.calendar.events.actions import take_back_event
+from xiqiao.calendar.events.announced_changes import last_correction
 from xiqiao.calendar.events.digest import AT_ONCE, DIGEST, digest_text, ensure_digest
 from xiqiao.calendar.models import NoticeKind
 from xiqiao.calendar.settings import CHANNEL_RULES, DIGEST_HOUR
@@ -272,3 +273,15 @@ def test_no_job_or_message_is_queued_without_a_channel(context, clock):
     digest.send_digest()
     assert jobs(DIGEST) == jobs(AT_ONCE) == []
     assert not db.session.scalar(select(Outbox))
+
+
+def test_digest_names_only_the_present_place_after_several_changes(group):
+    event = town(title="红歌会")
+    for place in ("陈伯家", "李婶家", "村史馆"):
+        edit(loaded(event.id), place_words=place)
+        db.session.commit()
+    key = event.id
+    db.session.expunge_all()  # as in the worker
+    text = digest.digest_text(soon(1), now())
+    assert re.findall("樵山文化中心|陈伯家|李婶家|村史馆", text) == ["村史馆"]
+    assert "李婶家 → 村史馆" in last_correction(loaded(key), now()).sentence

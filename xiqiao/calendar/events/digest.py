@@ -11,8 +11,9 @@ from zlib import crc32
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import contains_eager
 
-from xiqiao.calendar.days.texts import short_day, time_text
+from xiqiao.calendar.days.texts import event_time_text, short_day, time_text
 from xiqiao.calendar.events.announced_changes import NOTICE_KINDS, change_sentence, merged_changes
+from xiqiao.calendar.events.halls import local_place_text
 from xiqiao.calendar.events.texts import audience_text
 from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Change, Event, EventChange, EventState, Layer, NoticeKind
 from xiqiao.calendar.queries import WHOLE_EVENTS
@@ -131,7 +132,7 @@ def digest_text(today: date, at: datetime) -> str:
     ]
     sections = (
         _section(f"【明天的活动】{short_day(tomorrow)}", events),
-        _section("【昨天的新活动和变更】", changes),
+        _section("【昨天的新活动和变更】", list(dict.fromkeys(changes))),
     )
     return "\n\n".join(filter(None, sections))
 
@@ -167,4 +168,21 @@ def _section(head: str, lines: Sequence[str]) -> str:
 
 def _change_line(change: EventChange, count: int) -> str:
     heading = f"{change.what.label}：{change.event.title}（{change.event.unit.short_name}）"
-    return f"{heading}\n{change_sentence(change, count)}"
+    sentence = _present_plan_text(change) if _may_name_former_place(change) else change.sentence
+    return f"{heading}\n{change_sentence(change, count, sentence)}"
+
+
+def _may_name_former_place(change: EventChange) -> bool:
+    """Return whether the place changed with this change or since. The former one may be somebody's home."""
+    if change.what is Change.CANCELLED:
+        return False
+    relocations = select(EventChange).filter_by(event_id=change.event_id, has_new_place=True)
+    return bool(db.session.scalar(select(relocations.where(EventChange.id >= change.id).exists())))
+
+
+def _present_plan_text(change: EventChange) -> str:
+    """Describe the event as it is now, in place of the stored sentence."""
+    event = db.session.scalars(select(Event).filter_by(id=change.event_id).options(*WHOLE_EVENTS)).unique().one()
+    old_day = f"原定{short_day(change.old_day)}。" if change.old_day and change.old_day != event.day else ""
+    facts = (event_time_text(event), local_place_text(event), audience_text(event))
+    return f"{old_day}地点已改。现在的安排：{'，'.join(filter(None, facts))}。"
