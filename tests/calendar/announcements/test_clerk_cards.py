@@ -192,7 +192,14 @@ def after_the_deadline(scene):
     scene.event.reply_until = now() - timedelta(hours=1)
 
 
-ALLOWED = [clerk, secretary, joint_day_that_her_branch_has_joined, moved_event_after_reloading, after_the_deadline]
+ALLOWED = [
+    clerk,
+    member_who_answered_other_hours_of_the_day,
+    secretary,
+    joint_day_that_her_branch_has_joined,
+    moved_event_after_reloading,
+    after_the_deadline,
+]
 #: These cards get no form.
 WITHOUT_RIGHT = [
     rule_off,
@@ -211,7 +218,6 @@ REFUSED = [
     member_of_another_branch,
     guest_of_her_joint_day,
     member_who_has_just_answered,
-    member_who_answered_other_hours_of_the_day,
     own_answer_of_the_clerks_namesake,
     entry_of_another_clerk_of_the_same_name,
     herself,
@@ -315,3 +321,12 @@ def test_papers_about_public_access_name_the_list_and_the_right_by_the_rules_in_
                 set_rule(definition, value)
         for path in ("/first-week/phones", "/privacy"):
             assert [text in lin.open(path) for text in ("姓名名单", "回复参加或请假")] == expected, path
+
+
+def test_obsolete_reply_is_not_shown_and_survives_taking_back(scene):
+    member_who_answered_other_hours_of_the_day(scene)
+    db.session.commit()
+    before, page = scene.stored(), scene.notice()
+    assert ("不再恢复" in page, "住院" in page) == (True, False)
+    scene.press("undo", 303)
+    assert scene.stored() == before

@@ -241,7 +241,7 @@ def test_recorder_can_enter_and_undo_arrivals_including_scanned_ones(visitor):
     feng.post(path, chosen=ticks("何炳坤", "罗耀祥"), act="arrive")
     arrive(event, member("谭永福"), by=None, at=now())
     page = feng.open(path)
-    assert ("已登记 2 人到场。" in page, " 3 已到" in page.words) == (True, True)
+    assert ("已登记 2 人到场。" in page, " 2 已到 1 应到以外" in page.words) == (True, True)
     feng.post(path, chosen=ticks("罗耀祥", "潘秀珍", "谭永福"), act="undo")
     assert "已撤销 2 人的到场。" in feng.open(path)
     assert came(event) == {"何炳坤"}

@@ -82,15 +82,15 @@ def _is_clerk(member: Member) -> bool:
 
 
 def _open_entries(event: Event, clerk: Member, listed: list[ListedMember]) -> list[ListedMember]:
-    """Leave out those with any other reply for the event's day.
+    """Leave out those with a valid reply, unless it is this clerk's entry.
 
-    A member has one row for each day, so an entry would also replace her reply to other hours of that day.
+    A member has one row for each day, so an entry replaces her obsolete reply to other hours of that day for good.
     """
     if not listed:
         return []
     rows = select(Reply.member_id).where(Reply.event_id == event.id, Reply.day == event.day)
     taken_ids = set(db.session.scalars(rows.where(Reply.clerk_id.is_distinct_from(clerk.id))))
-    return [person for person in listed if person.id not in taken_ids]
+    return [person for person in listed if person.answer is None or person.id not in taken_ids]
 
 
 def _delete_entry(event: Event, member: Member, clerk: Member) -> None:

@@ -101,7 +101,7 @@ def _branch_readers() -> str:
     )
     clerks = (
         "。活动开始以前，本支部的书记、文书（和拿着其手机或个人卡的人）可以在这个名单上代为回复参加或请假，"
-        "不能改本人的回复，不能看、不能写原因；本人看得到是谁代的，可以改"
+        "不能改本人的回复（改了时间而失效的除外），不能看、不能写原因；本人看得到是谁代的，可以改"
     )
     return readers + (clerks if in_force(REPLIES_BY_CLERK_CARD) else "")
 
