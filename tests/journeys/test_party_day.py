@@ -26,7 +26,7 @@ def test_arrivals_at_an_event_are_copied_to_the_attendance_of_its_meeting_record
     feng.step("notice")
     feng.press("复制通知")
     feng.sees("已复制")
-    feng.open(f"/calendar/events/{past}/replies").page.get_by_text("补贴接龙").click()
+    feng.open(f"/calendar/events/{past}/replies").page.locator("summary", has_text="粘贴接龙").click()
     feng.field("粘贴接龙").fill(chain.replace("2. ", "2. 一组 ", 1))
     feng.press("核对接龙")
     feng.arrives("核对接龙")

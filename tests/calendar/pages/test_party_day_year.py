@@ -158,3 +158,9 @@ def test_former_day_is_the_last_one_that_the_series_gave(series, change_to_tenth
     assert re.search("原定：(2027年)?3月10日", event_text(loaded(key)))
     put_off(loaded(key), date(2027, 3, 3))
     assert re.search("原定2027年3月10日 14:30，曾改到(2027年)?3月2日，台风", visitor().open(card_path()).words)
+
+
+def test_month_tab_of_a_years_plan_leads_to_today_only_in_the_current_year(visitor):
+    lin, day = visitor("lin"), today()
+    for year, month in ((day.year, day.month), (day.year + 1, 1)):
+        assert re.search(rf'/{year}/{month}\b[^"]*">月<', lin.open(f"/calendar/year/{year}").html)

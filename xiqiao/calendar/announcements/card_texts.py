@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from xiqiao.calendar.announcements.card_schedule import CLOSED_TITLE, is_closed
 from xiqiao.calendar.days.texts import near_day_text, time_text_on, weekday
+from xiqiao.calendar.events.texts import make_up_day_note
 from xiqiao.calendar.guides.local_facts import LocalFacts
 from xiqiao.calendar.models import Event, EventChange, EventState, NoticeKind
 from xiqiao.calendar.reminders.queries import Notice
@@ -28,7 +29,7 @@ def card_entry(event: Event, facts: LocalFacts, changes: Sequence[EventChange], 
     """Describe an event. `changes` are its own, the newest first; `restoration` says that one was taken back."""
     day = max(event.day, today())
     day_name = "" if event.has_open_day else {0: "今天", 1: "明天"}.get((day - today()).days, weekday(day)) + " "
-    details = f"{day_name}{time_text_on(event, day)}　{facts.hall or event.place_text}"
+    details = f"{day_name}{time_text_on(event, day)}{make_up_day_note(event)}　{facts.hall or event.place_text}"
     state_badge = _STATE_BADGES.get(event.state) if restoration is None else "已恢复"
     is_relocated = event.state is not EventState.CANCELLED and any(change.has_new_place for change in changes)
     badges = [label for label in (state_badge, "地点已改" if is_relocated else None) if label]

@@ -18,6 +18,7 @@ from xiqiao.calendar.announcements.texts import (
 )
 from xiqiao.calendar.days.texts import month_day, period_text, time_text, weekday
 from xiqiao.calendar.events.announced_changes import recent_corrections
+from xiqiao.calendar.events.texts import make_up_day_note
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.replies.chain import CHAIN_PROMPT
 from xiqiao.core.clock import now
@@ -49,7 +50,7 @@ def notice_picture(event: Event, url: str, *, with_chain: bool | None = None) ->
         "topic": facts.pop(topic_label(event), ""),
         "day": period_text(event.day, event.last_day) if is_open else month_day(event.day),
         "weekday": "" if is_open else weekday(event.day),
-        "hours": "日子待定" if is_open else time_text(event),
+        "hours": "日子待定" if is_open else time_text(event) + make_up_day_note(event),
         "isCancelled": event.state is EventState.CANCELLED,
         "facts": list(facts.items()),
         "requests": list(filter(None, requests)),

@@ -1,7 +1,9 @@
 """Labels and texts of the values of an event, for pages, announcements and the comparison of two versions."""
 
+from calendar import SATURDAY
 from datetime import datetime
 
+from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.texts import event_time_text
 from xiqiao.calendar.events.plan import Plan, plan_of
 from xiqiao.calendar.models import Audience, Event, Part, Whose
@@ -38,6 +40,15 @@ def audience_text(event: Event) -> str:
     if event.audience is Audience.OPEN:
         return f"自愿报名（{names}）"
     return f"{names}{'支委会委员' if event.whose is Whose.COMMITTEE else '党员'}"
+
+
+def make_up_day_note(event: Event) -> str:
+    """Return the note that follows the time of an event on a weekend day that is worked; else ""."""
+    day = event.day
+    if day.weekday() < SATURDAY or event.has_open_day or day != event.last_day:
+        return ""
+    entry = known_days().arranged.get(day)
+    return "（调休上班）" if entry and entry.is_work else ""
 
 
 def _value_text(value: object) -> str:
