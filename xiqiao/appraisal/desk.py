@@ -18,6 +18,7 @@ from xiqiao.appraisal.desk_queries import (
 )
 from xiqiao.appraisal.models import Round, StationState
 from xiqiao.appraisal.notices.queries import last_day_to_object, published_notice_end
+from xiqiao.appraisal.notices.star_labels import published_star_label
 from xiqiao.appraisal.objections.queries import (
     answered_objections,
     objections_to_correct,
@@ -26,7 +27,6 @@ from xiqiao.appraisal.objections.queries import (
 )
 from xiqiao.appraisal.objections.station_star import objection_address, shown_stars
 from xiqiao.appraisal.results.models import SignOff
-from xiqiao.appraisal.results.star_labels import published_star_label
 from xiqiao.appraisal.rounds.open_work import running_rounds
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.schedule import planned_end

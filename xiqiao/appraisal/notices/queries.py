@@ -12,9 +12,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.notices.star_labels import published_star_label, star_label_at
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, Decision, Publication, PublicationKind
 from xiqiao.appraisal.results.review import decisions_of
-from xiqiao.appraisal.results.star_labels import published_star_label, star_label_at
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import STAGE_DAYS
 from xiqiao.calendar.days.holidays import known_days

@@ -12,6 +12,7 @@ from flask_login import current_user
 
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.notices.queries import last_day_to_object
+from xiqiao.appraisal.notices.star_labels import amended_star_text, star_label_at
 from xiqiao.appraisal.objections.actions import note_answers_read, object_for_station, withdraw_own_objection
 from xiqiao.appraisal.objections.objectors import objector_text
 from xiqiao.appraisal.objections.queries import is_to_correct, objections_about, own_objections
@@ -21,7 +22,6 @@ from xiqiao.appraisal.objections.station_star import amendments_about, earlier_m
 from xiqiao.appraisal.queries import station_for
 from xiqiao.appraisal.results.models import Objection
 from xiqiao.appraisal.results.review import decisions_about
-from xiqiao.appraisal.results.star_labels import amended_star_text, star_label_at
 from xiqiao.appraisal.sheets.queries import judged_indicators, photographs_at
 from xiqiao.appraisal.stars.queries import earlier_records, past_stars_of, star_records
 from xiqiao.audit.record import record_access

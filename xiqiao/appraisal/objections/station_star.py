@@ -12,6 +12,7 @@ from markupsafe import Markup
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.notices.actions import read_stored
 from xiqiao.appraisal.notices.queries import latest_publication, published_amendments, unpublished_stars
+from xiqiao.appraisal.notices.star_labels import star_label_at
 from xiqiao.appraisal.objections.indicator_lines import IndicatorLine, indicator_lines_of, marks_of
 from xiqiao.appraisal.objections.score_rows import ScoreRow, score_rows
 from xiqiao.appraisal.queries import round_for
@@ -19,7 +20,6 @@ from xiqiao.appraisal.results.explanation import next_star_text, steps_of_statio
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, Objection, PublicationKind, Result, ResultSet
 from xiqiao.appraisal.results.queries import results_of, valid_set
 from xiqiao.appraisal.results.review import decisions_about, decisions_of, is_valid_for
-from xiqiao.appraisal.results.star_labels import star_label_at
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.core.db import db

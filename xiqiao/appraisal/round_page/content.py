@@ -8,11 +8,11 @@ from flask import Response
 
 from xiqiao.appraisal.corrections.differences import RoundDifferences
 from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.notices.star_labels import unrated_labels
 from xiqiao.appraisal.objections.station_star import shown_stars
 from xiqiao.appraisal.policy import PUBLISHED
 from xiqiao.appraisal.results.progress import grid_of, progress_of
 from xiqiao.appraisal.results.queries import valid_set
-from xiqiao.appraisal.results.star_labels import unrated_labels
 from xiqiao.appraisal.round_page.buttons import more_acts
 from xiqiao.appraisal.round_page.next_steps import next_step
 from xiqiao.appraisal.round_page.review_part import default_minute, prepare_sign_form, review_values

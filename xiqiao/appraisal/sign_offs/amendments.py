@@ -17,9 +17,9 @@ from xiqiao.appraisal.notices.actions import (
     store_documents,
 )
 from xiqiao.appraisal.notices.queries import amendments_of, end_of_notice, published_notice, unpublished_stars
+from xiqiao.appraisal.notices.star_labels import amended_star_text
 from xiqiao.appraisal.results.models import AmendedStar, Amendment, PublicationKind
 from xiqiao.appraisal.results.queries import required_set
-from xiqiao.appraisal.results.star_labels import amended_star_text
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import CONTACT
 from xiqiao.appraisal.sign_offs.actions import sign_first, sign_second

@@ -5,11 +5,11 @@ from datetime import date, datetime
 from sqlalchemy import Select, func, select
 
 from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.notices.star_labels import star_label_at
 from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.models import Decision, ResultSet
 from xiqiao.appraisal.results.queries import refuse_outdated, valid_set
 from xiqiao.appraisal.results.review import SIGNED_LIST, decide_as_computed
-from xiqiao.appraisal.results.star_labels import star_label_at
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sign_offs.actions import prepare_sign_off
 from xiqiao.appraisal.sign_offs.blockers import star_blockers

@@ -15,9 +15,9 @@ from tests.appraisal.results.helpers import (
 from tests.appraisal.rounds.helpers import JUDGES, loaded, loaded_station, moved_to, office, recused
 from tests.days import soon
 from xiqiao.appraisal.notices.queries import amendments_of
+from xiqiao.appraisal.notices.star_labels import star_label_at
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.review import decide_as_computed
-from xiqiao.appraisal.results.star_labels import star_label_at
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.clock import now
 
