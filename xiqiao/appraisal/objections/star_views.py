@@ -12,6 +12,7 @@ from flask_login import current_user
 
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.notices.queries import last_day_to_object
+from xiqiao.appraisal.notices.star_labels import amended_star_text, star_label_at
 from xiqiao.appraisal.objections.actions import note_answers_read, object_for_station, withdraw_own_objection
 from xiqiao.appraisal.objections.objectors import objector_text
 from xiqiao.appraisal.objections.queries import is_to_correct, objections_about, own_objections
@@ -94,6 +95,8 @@ def star_page(station: Station, *, open_at: str, form: Form | None = None) -> Re
         earlier=earlier,
         earlier_means=earlier_means(earlier, explained.lines, may_read_all=may_read_all) if earlier else {},
         amendments=amendments_about(station),
+        amended_star_text=amended_star_text,
+        star_label_at=star_label_at,
         records=records,
         history=past_stars_of(station.place_id),
         earlier_decisions=decisions_about(station.id)[1:] if may_read_all else [],
