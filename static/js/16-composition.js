@@ -17,7 +17,7 @@
   function ended() {
     var acts = waiting;
     waiting = [];
-    acts.forEach(function (act) { act(); });
+    acts.forEach(function (act) { Promise.resolve().then(act); }); /* One that throws must not stop the others. */
   }
 
   window.addEventListener('compositionstart', function (event) {

@@ -12,6 +12,9 @@
   xiqiao.headerOf = function (answer, name) { return answer.headers ? answer.headers.get(name) : answer.getResponseHeader(name); };
   xiqiao.isOurs = function (answer) { return xiqiao.headerOf(answer, 'X-Xiqiao') !== null; };
 
+  /* Return the status of an htmx request, or 0 if the page cannot show what became of it. */
+  xiqiao.statusOf = function (xhr) { return xiqiao.isOurs(xhr) && !xhr.isUndrawn ? xhr.status : 0; };
+
   /* Return the next retry delay: 2, 4, 8 … seconds, at most a minute. */
   xiqiao.longer = function (wait) { return Math.min(wait ? 2 * wait : 2000, 60000); };
 
@@ -38,7 +41,7 @@
           if (event.lengthComputable) told(Math.floor(100 * event.loaded / event.total) + '%');
         };
         xhr.onloadend = function () {
-          if (xiqiao.isOurs(xhr)) done(xhr);
+          if (xiqiao.isOurs(xhr) || xhr.status === 413) done(xhr); /* A proxy would refuse that size again. */
           else failed(new Error('no answer'));
         };
         xiqiao.endsInSilence(xhr);
@@ -51,8 +54,20 @@
     var xhr = event.detail.xhr;
     var read = xhr.onload;
     xhr.signIns = xiqiao.signIns();
+
+    /* If drawing a response throws, htmx never ends the request, and its form would send nothing more. */
+    function draw() {
+      try {
+        read.call(xhr);
+      } catch (error) {
+        xhr.isUndrawn = true;
+        xhr.onabort();
+        throw error;
+      }
+    }
+
     xhr.onload = function () {
-      if (xiqiao.isOurs(xhr)) (xhr.status === 401 ? xiqiao.whenHandsRest : xiqiao.whenWordStands)(function () { read.call(xhr); });
+      if (xiqiao.isOurs(xhr)) (xhr.status === 401 ? xiqiao.whenHandsRest : xiqiao.whenWordStands)(draw);
       else xhr.onerror();
     };
   });

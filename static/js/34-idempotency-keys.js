@@ -25,7 +25,7 @@
   /* A redirect does not count as `successful`, so a user who comes back to this page still has the same key. */
   document.addEventListener('htmx:afterRequest', function (event) {
     var form = event.detail.requestConfig.elt;
-    if (event.detail.successful && !form.matches('[data-behaviour~="saves-itself"]')) renew(form);
+    if (event.detail.successful && xiqiao.statusOf(event.detail.xhr) && !form.matches('[data-behaviour~="saves-itself"]')) renew(form);
   });
   document.addEventListener('form-saved-before', function (event) { renew(event.target); });
 

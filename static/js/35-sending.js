@@ -104,7 +104,8 @@
 
   /* Remove the indicator when the page is shown again, or when the user was asked whether to leave and stayed. */
   window.addEventListener('pageshow', stay);
-  window.addEventListener('popstate', stay);
+  /* A redirect to an anchor of this page fires popstate too, before it reloads. */
+  window.addEventListener('popstate', function () { if (!xiqiao.redirection()) stay(); });
   window.addEventListener('beforeunload', function (event) {
     window.setTimeout(function () { if (event.defaultPrevented) stay(); }, 0);
   });

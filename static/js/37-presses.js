@@ -35,7 +35,7 @@
   };
 
   const finish = (press, xhr) => {
-    const status = xhr && xiqiao.isOurs(xhr) ? xhr.status : 0;
+    const status = xhr ? xiqiao.statusOf(xhr) : 0;
     if (!xhr) xiqiao.notes.add(press, 'unsent');
     else if (!status && press.isWrite) xiqiao.notes.add(press, 'unknown');
     if (status >= 400) cancel(turns.waitingPresses());
@@ -48,12 +48,12 @@
     /* The events of a replaced element no longer reach the document, so listen on the element. */
     const end = (event) => {
       if (event && event.detail.xhr !== press.xhr) return;
-      ['htmx:afterRequest', 'htmx:onLoadError'].forEach((name) => source.removeEventListener(name, end));
+      source.removeEventListener('htmx:afterRequest', end);
       sending = null;
-      finish(press, press.xhr);
       resolve(source);
+      finish(press, press.xhr);
     };
-    ['htmx:afterRequest', 'htmx:onLoadError'].forEach((name) => source.addEventListener(name, end));
+    source.addEventListener('htmx:afterRequest', end);
     sending = Object.assign(press, { source, path });
     xiqiao.notes.removeAt(press);
     if (source === press.control) issueRequest();

@@ -79,7 +79,7 @@
 
   /* An autosaving form repeats its press by itself. */
   document.addEventListener('htmx:afterRequest', ({ detail }) => {
-    if (xiqiao.isOurs(detail.xhr) && detail.xhr.status < 400) remove((note) => note.control === detail.requestConfig.elt);
+    if (xiqiao.statusOf(detail.xhr) && detail.xhr.status < 400) remove((note) => note.control === detail.requestConfig.elt);
   });
 
   /* The page of a redirect also gets the refusal or warning in a later response, which the user has had no time to read. */

@@ -6,6 +6,7 @@
   var xiqiao = window.xiqiao;
   var savers = [];
   var others = [];
+  var edited = new WeakSet();
   var PAUSE = 2000;
   var PATIENCE = 20000;
   var SAVING = '正在保存';
@@ -76,7 +77,8 @@
       else if (answer === 'unsent') after(0);
     }
 
-    form.addEventListener('input', function () {
+    form.addEventListener('input', function (event) {
+      edited.add(event.target);
       isChanged = true;
       say();
       after(PAUSE);
@@ -87,7 +89,7 @@
     form.addEventListener('keydown', function (event) {
       if (event.key !== 'Enter' || event.isComposing || !event.target.matches('input:not([type=submit])')) return;
       event.preventDefault();
-      store();
+      xiqiao.inTurn(sendDue);
     });
 
     /* X-Saves-Itself stops the sign-in dialog from telling the user to press the button again. htmx remembers the last
@@ -115,7 +117,8 @@
     });
 
     function heard(xhr) {
-      var status = xiqiao.isOurs(xhr) ? xhr.status : 0;
+      var status = xiqiao.statusOf(xhr);
+      end();
       running = null;
       isUnknown = !status;
       if (status >= 200 && status < 400) {
@@ -131,25 +134,24 @@
       if (answer !== 'unsent') pressed = {};
       if (isChanged) after(PAUSE);
       say();
-      end();
     }
+
+    /* The events of a replaced form no longer reach the document, and its turn must still end. */
+    form.addEventListener('htmx:afterRequest', function (event) { if (event.detail.requestConfig.elt === form) heard(event.detail.xhr); });
 
     /* On reload, the browser would otherwise restore older text over the saved values. */
     form.setAttribute('autocomplete', 'off');
 
     savers = savers.filter(isThere);
     savers.push({
-      form: form, store: store, heard: heard, again: again,
+      form: form, store: store, again: again,
       isStored: function () { return !running && !isChanged && answer === 'saved'; }
     });
 
-    /* On a slow connection the user may have typed before the scripts loaded. */
-    if (Array.prototype.some.call(form.elements, xiqiao.isTyped)) form.dispatchEvent(new Event('input', { bubbles: true }));
-  });
-
-  document.addEventListener('htmx:afterRequest', function (event) {
-    var saver = saverOf(event.detail.requestConfig.elt);
-    if (saver) saver.heard(event.detail.xhr);
+    /* On a slow connection the user may have typed before the scripts loaded. A field may also have moved here
+       from a replaced form (hx-preserve), with a change that leads back to its first value. */
+    function isTyped(field) { return xiqiao.isTyped(field) || edited.has(field); }
+    if (Array.prototype.some.call(form.elements, isTyped)) form.dispatchEvent(new Event('input', { bubbles: true }));
   });
 
   function allAgain() { savers.filter(isThere).forEach(function (saver) { saver.again(); }); }
