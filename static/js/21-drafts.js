@@ -8,6 +8,9 @@
   var keepers = [];
   var hasComplained = false;
   var sent = {}; /* Last values sent, by form name. A rejected form comes back with normalised values. */
+  /* Drafts that were restored on this page, by form name: {rest, labels, earlier}. `rest` has the values for which the
+     form has no place. They stay in the draft, and are filled in if a response brings their fields. */
+  var restored = {};
 
   function fields(form) {
     return Array.prototype.filter.call(form.elements, function (field) {
@@ -61,7 +64,7 @@
         if (value === undefined) return;
         if (field.multiple) {
           Array.prototype.forEach.call(field.options, function (o) { o.selected = value.split('\n').indexOf(o.value) >= 0; });
-        } else {
+        } else if (drafts.unplaced.canHold(field, value)) {
           field.value = value;
         }
       }
@@ -89,8 +92,14 @@
     var isDone = false;
     var isConfirmed = false;
     var ownSent = null;
-    var offered = null;
+    var offered = restored[name] ? restored[name].earlier : null;
     var offer = null;
+    var warning = null;
+    var isRead = false;
+
+    function rest() { return restored[name] ? restored[name].rest : {}; }
+    function hasRest() { return Object.keys(rest()).length > 0; }
+    function withRest(values) { return drafts.unplaced.merge(fields(form), values, rest()); }
 
     function say(text) { if (line && line.textContent !== text) line.textContent = text; }
 
@@ -100,8 +109,9 @@
       say('本机不能保存草稿');
     }
 
-    /* Delete the draft, because the server has the current values. */
+    /* Delete the draft, because the server has the current values. It has none of those that were not restored. */
     function forget() {
+      if (hasRest()) return write();
       say('');
       drafts.remove(name).catch(fail);
     }
@@ -111,14 +121,16 @@
       window.clearTimeout(waiting);
       if (!isDirty || isDone) return;
       isDirty = false;
-      if (isConfirmed && same(snapshot(form), shown)) {
-        forget();
-        return;
-      }
+      if (isConfirmed && same(snapshot(form), shown)) forget();
+      else write();
+    }
+
+    function write() {
       var title = document.querySelector('h1');
       drafts.write({
         key: drafts.key(name), account: xiqiao.account(), name: name, title: title ? title.textContent.trim() : name,
-        url: window.location.pathname + window.location.search, at: Date.now(), values: snapshot(form), labels: labels(form), earlier: offered
+        url: window.location.pathname + window.location.search, at: Date.now(), values: withRest(snapshot(form)),
+        labels: Object.assign({}, restored[name] && restored[name].labels, labels(form)), earlier: offered
       }).then(function () { if (!isDone) say('草稿已存在本机'); }, fail);
     }
 
@@ -134,16 +146,59 @@
       say('');
     }
 
+    function saveNow() {
+      isDirty = true;
+      save();
+    }
+
+    /* Fill in values of the restored draft, and keep those that find no place. */
+    function fill(values, unplaced) {
+      form.setAttribute('data-restoring', '');
+      restore(form, values);
+      form.removeAttribute('data-restoring');
+      restored[name].rest = unplaced;
+      saveNow();
+    }
+
+    /* Fill in the rest as far as the form has places for it by now, and warn if some of it remains. */
+    function placeRest() {
+      var isShown = isRead && !isDone && document.body.contains(form) && !form.hasAttribute('data-pending');
+      if (isShown && hasRest()) {
+        var unplaced = drafts.unplaced.find(fields(form), rest());
+        var current = snapshot(form);
+        var values = withRest(current);
+        Object.keys(values).forEach(function (key) {
+          if (String(rest()[key]) === String(unplaced[key]) || String(values[key]) === String(current[key])) delete values[key];
+        });
+        if (!same(unplaced, rest())) fill(values, unplaced);
+      }
+      if (!isShown || !hasRest()) {
+        xiqiao.remove(warning);
+        warning = null;
+      } else if (!warning) {
+        warning = xiqiao.notice('warn', '草稿有一部分没有恢复', '这一页现在没有对应的栏目或选项，请核对。这部分还在草稿里，可以在“我的工作台”导出。', [
+          xiqiao.button('丢弃这部分', function () {
+            fill({}, {});
+            placeRest();
+          })
+        ]);
+        warning.setAttribute('role', 'alert');
+        form.parentNode.insertBefore(warning, form);
+      }
+    }
+
     function makeOffer(record) {
-      offered = { at: record.at, values: record.values };
+      delete restored[name];
+      offered = { at: record.at, values: record.values, labels: record.labels };
       offer = xiqiao.notice('info', '有一份未提交的草稿（' + drafts.time(record.at) + '）', '还没有提交，只存在这台设备上。', [
         xiqiao.button('恢复', function () {
           var typed = snapshot(form);
           offered = same(typed, shown) ? null : { at: Date.now(), values: typed };
           closeOffer();
-          restore(form, record.values);
-          isDirty = true;
-          save();
+          restored[name] = { rest: {}, labels: record.labels, earlier: offered };
+          fill(record.values, drafts.unplaced.find(fields(form), record.values));
+          form.dispatchEvent(new CustomEvent('xiqiao:draft-restored'));
+          placeRest();
         }),
         xiqiao.button('丢弃', function () {
           closeOffer();
@@ -151,8 +206,7 @@
           if (same(snapshot(form), shown)) {
             drafts.remove(name).catch(fail);
           } else {
-            isDirty = true;
-            save();
+            saveNow();
           }
         })
       ]);
@@ -162,14 +216,20 @@
     }
 
     form.addEventListener('input', changed);
-    form.addEventListener('change', function () {
-      isDirty = true;
-      save();
+    form.addEventListener('change', function (event) {
+      if (form.hasAttribute('data-restoring')) return;
+      if (/^(radio|select)/.test(event.target.type)) delete rest()[event.target.name]; /* The user has chosen anew. */
+      saveNow();
+      placeRest();
     });
     form.addEventListener('submit', save);
 
     /* An autosave confirms only the values that were sent. Anything typed during the request is still a draft. */
-    form.addEventListener('htmx:beforeRequest', function (event) { if (event.target === form) ownSent = sent[name] = snapshot(form); });
+    form.addEventListener('htmx:beforeRequest', function (event) {
+      if (event.target !== form) return;
+      ownSent = snapshot(form);
+      sent[name] = withRest(ownSent);
+    });
 
     function lateValues() {
       if (!ownSent || isDone) return null;
@@ -186,6 +246,7 @@
       isConfirmed = true;
       shown = ownSent || shown;
       offered = null;
+      if (restored[name]) restored[name].earlier = null;
       closeOffer();
       if (same(snapshot(form), shown)) {
         window.clearTimeout(waiting);
@@ -202,21 +263,30 @@
       save: save,
       confirmed: confirmed,
       lateValues: lateValues,
-      stop: function () { isDone = true; window.clearTimeout(waiting); closeOffer(); }
+      placeRest: placeRest,
+      stop: function () { isDone = true; window.clearTimeout(waiting); closeOffer(); placeRest(); }
     });
 
-    function isHere(values) { return same(values, shown) || (Boolean(sent[name]) && same(values, sent[name])); }
+    function isHere(values) { return same(values, withRest(shown)) || (Boolean(sent[name]) && same(values, sent[name])); }
 
-    drafts.read(name).then(function (record) {
+    function offerIfMissing(record) {
       if (!record || isDone || isConfirmed) return;
       if (late && Object.keys(late).every(function (key) { return key in shown; })) {
-        if (record.earlier) makeOffer(record.earlier);
+        if (record.earlier && !restored[name]) makeOffer(record.earlier);
         restore(form, late);
         return;
       }
-      if (record.earlier && isHere(record.values)) record = record.earlier;
+      if (record.earlier && !restored[name] && isHere(record.values)) record = record.earlier;
       if (isHere(record.values)) say('草稿已存在本机');
       else makeOffer(record);
+    }
+
+    drafts.read(name).then(function (record) {
+      offerIfMissing(record);
+      isRead = true;
+      placeRest();
+      /* The server has changed fields, as for 全选, and stored nothing. That alone displaces no draft that is on offer. */
+      if (form.hasAttribute('data-draft-changed') && (!offer || record.earlier)) saveNow();
     }, fail);
   }
 
@@ -227,6 +297,7 @@
     keepers = keepers.filter(function (keeper) {
       if (document.body.contains(keeper.form)) return true;
       keeper.save();
+      keeper.placeRest();
       return false;
     });
   }
@@ -243,6 +314,7 @@
   xiqiao.behaviour('draft-done', function (element) {
     var name = element.getAttribute('data-draft-key');
     keepers.forEach(function (keeper) { if (keeper.name === name) keeper.stop(); });
+    delete restored[name];
     drafts.remove(name).catch(function () {});
   });
 
@@ -250,6 +322,15 @@
     var name = element.getAttribute('data-draft-key');
     keepers.forEach(function (keeper) {
       if (keeper.name === name && document.body.contains(keeper.form)) keeper.confirmed();
+    });
+  });
+
+  drafts.restOf = function (form) { return (restored[form.getAttribute('data-draft-key')] || { rest: {} }).rest; };
+
+  /* Wait until 37-presses.js has marked the forms that are still pending. */
+  ['htmx:afterSettle', 'xiqiao:turn'].forEach(function (name) {
+    document.addEventListener(name, function () {
+      keepers.forEach(function (keeper) { Promise.resolve().then(keeper.placeRest); });
     });
   });
 

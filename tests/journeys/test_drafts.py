@@ -6,6 +6,7 @@ from tests.actions import confirm
 from tests.days import ago
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import type_chinese
+from tests.journeys.quick_taps import comes_to_rest, opened, questions
 from tests.meetings.helpers import committed, started
 from tests.meetings.ready import ready
 from xiqiao.meetings.attendance.models import AbsenceReason
@@ -97,3 +98,40 @@ def test_text_typed_during_submission_is_kept_when_the_form_is_redrawn(walker):
     feng.sees("请选择性别。")
     expect(feng.field("手机")).to_have_value("13800001014")
     feng.sees_not("有一份未提交的草稿")
+
+
+def test_values_without_a_field_are_reported_and_stay_in_the_draft_until_discarded(walker):
+    feng = walker("feng", size=PHONE).open("/members/enrol/4")
+    has_rest = "xiqiao.drafts.mine().then(all => JSON.stringify(all[0].values).includes('旧栏目'))"
+    feng.field("姓名").evaluate("field => field.after(xiqiao.make('input', { name: 'gone', value: '旧栏目' }))")
+    feng.fill("姓名", "李明")
+    feng.comes_true("xiqiao.drafts.mine().then(all => JSON.stringify(all).includes('李明'))")
+    for _ in range(2):
+        feng.open("/members/enrol/4").press("恢复")
+        feng.sees("草稿有一部分没有恢复")
+        expect(feng.field("姓名")).to_have_value("李明")
+        feng.press("登记")
+        feng.sees("请选择性别。")
+        feng.sees("草稿有一部分没有恢复")
+        feng.sees_not("有一份未提交的草稿")
+        feng.comes_true(has_rest)
+    feng.step("partly")
+    feng.press("丢弃这部分")
+    feng.sees_not("草稿有一部分没有恢复")
+    feng.comes_true(f"{has_rest}.then(has => !has)")
+
+
+def test_autosave_keeps_the_part_of_a_draft_that_was_not_restored(walker, house):
+    feng = opened(walker, house, questions)
+    feng.page.locator("#items textarea").first.evaluate("""field => {
+      const name = field.form.dataset.draftKey, values = { [field.name]: ['散会。'], gone: ['旧栏目'] };
+      return xiqiao.drafts.write({ key: xiqiao.drafts.key(name), name, at: Date.now(), values, labels: {} });
+    }""")
+    feng.page.reload()
+    feng.press("恢复")
+    feng.waits_for(feng.page.locator("#items .saved"))
+    comes_to_rest(feng)
+    feng.sees("草稿有一部分没有恢复")
+    assert feng.page.evaluate("xiqiao.drafts.mine().then(all => all[0].values.gone)") == ["旧栏目"]
+    feng.press("丢弃这部分")
+    feng.comes_true(NONE)

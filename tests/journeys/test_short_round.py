@@ -3,9 +3,10 @@
 from tests.appraisal.rounds.helpers import judge_account, place_of, rubric_made
 from tests.appraisal.short import file_of, people_and_places
 from tests.journeys.browser_user import PHONE
+from tests.journeys.quick_taps import comes_to_rest, tap
 from xiqiao.core.db import db
 from xiqiao.resources.actions import add_resource
-from xiqiao.resources.models import Place
+from xiqiao.resources.models import Place, PlaceKind
 
 LINES = (
     ["阵地建设（40分）", "标识标牌", "门牌规范醒目，不规范的每处扣0.5分", 10],
@@ -63,3 +64,41 @@ def test_round_with_a_hundred_stations_can_be_set_up_on_a_phone(walker, house):
     lin.press("先筹备")
     lin.sees("参评站点和评委齐了")
     lin.step("prepared")
+
+
+def test_draft_restores_the_fields_that_only_a_renewed_page_has(walker, house):
+    """These are further judges, the stations of another category, and the tick that scales the points."""
+    with house.app.app_context():
+        add_resource(Place(name="榕树公园", kind=PlaceKind.THEME_PARK, unit=place_of("东一").unit), by=None)
+        add_resource(Place(name="河边公园", kind=PlaceKind.THEME_PARK, unit=place_of("东一").unit), by=None)
+        db.session.commit()
+    head = ["一级指标", "二级指标", "评分标准", "分值"]
+    content, name = file_of([TITLE], head, *LINES, ["日常", "日常考核", "按平时情况打分", 30])
+    lin = walker("lin").open("/rounds/new")
+    lin.page.locator("#file").set_input_files({"name": name, "mimeType": "", "buffer": content.getvalue()})
+    lin.sees("考评表预览")
+    lin.page.get_by_label("怎样计分：日常考核").select_option(label="党建办录入")
+    lin.page.get_by_text("其余折成 70 分").click()
+    for number, letter in enumerate("甲乙丙丁戊己"):
+        if number % 4 == 1:
+            lin.press("添加评委")
+            comes_to_rest(lin)
+        lin.page.locator(f"#guest_{number}").fill(f"陈{letter}")
+    lin.page.locator("#unit_5").select_option(index=2)
+    for button in ("[name=other_category][value=park]", "#places button"):
+        tap(lin, button)
+        comes_to_rest(lin)
+    lin.sees("草稿已存在本机")
+    values = "[...xiqiao.typing.valuesOf(document.querySelector('.begin'))].filter(([key, value]) => value)"
+    typed = lin.page.evaluate(values)
+
+    lin.follow("纸质评分表一人录入")
+    lin.page.wait_for_url("**/rules/**")
+    lin.page.go_back()
+    lin.press("恢复")
+    lin.waits_for(lin.page.locator("#guest_5"))
+    comes_to_rest(lin)
+    lin.sees("草稿已存在本机")
+    assert lin.page.evaluate(values) == typed
+    lin.sees_not("有一份未提交的草稿")
+    lin.sees_not("没有恢复")

@@ -5,9 +5,25 @@
   const xiqiao = window.xiqiao;
 
   xiqiao.behaviour('renews-preview', (form) => {
+    const renew = () => form.querySelector('.button[name=act][value=stay]').click();
+
     form.addEventListener('change', (event) => {
-      if (!event.target.closest('.line-role, [data-renews]')) return;
-      form.querySelector('.button[name=act][value=stay]').click();
+      if (event.target.closest('.line-role, [data-renews]') && !form.hasAttribute('data-restoring')) renew();
+    });
+
+    /* The server replaces a limit that equals its last proposal. A restored limit must stay as it was. */
+    form.addEventListener('xiqiao:draft-restored', () => {
+      form.querySelectorAll('[name^=proposed_]').forEach((proposal) => { proposal.value = '-'; });
+      renew();
+    });
+
+    /* A draft may have values that only a renewed page shows, such as further judges. They go only with a request for
+       that page, so that no round begins with values that nobody has seen. */
+    form.addEventListener('htmx:configRequest', ({ detail: { parameters } }) => {
+      if (parameters.act !== 'stay') return;
+      Object.entries(xiqiao.drafts.restOf(form)).forEach(([name, values]) => {
+        values.filter(Boolean).forEach((value) => parameters.append(name, value));
+      });
     });
   });
 
