@@ -20,14 +20,15 @@
     var left = chosen().filter(function (input) { return input.form !== event.target; })[0];
     if (event.target.getAttribute('method') !== 'post' || xiqiao.staysHere(event.target)) return;
     var button = left && left.form.querySelector('button[type=submit]');
-    if (!left || (left === warned && !button.disabled)) return;
-    warned = left;
+    var isUploading = xiqiao.uploads.unfinished().length > 0 && !event.target.matches('[data-behaviour~="sends-files"]');
+    if (!isUploading && (!left || (left === warned && !button.disabled))) return;
     event.preventDefault();
     event.stopPropagation();
-    if (button.disabled) {
+    if (isUploading || button.disabled) {
       xiqiao.announce('warn', '照片还在上传', '请等传完再按。');
       return;
     }
+    warned = left;
     xiqiao.announce('warn', '选好的文件还没有上传', '要上传的，请点“' + button.textContent.trim() + '”。不要的，再按一次刚才的按钮。');
     button.focus();
   }, true);
@@ -43,7 +44,7 @@
 
   /* 返回 and the tab bar would also drop the file, even during its upload. */
   window.addEventListener('beforeunload', function (event) {
-    if (isLeaving || !chosen().length) {
+    if (!xiqiao.uploads.unfinished().length && (isLeaving || !chosen().length)) {
       isLeaving = false;
       return;
     }

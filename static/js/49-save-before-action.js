@@ -29,6 +29,7 @@
 
   function isOpen(form) {
     if (form.closest('[data-whole-page], [data-pending]')) return false;
+    if (form.hasAttribute('data-uploading')) return true;
     return Boolean(partOf(form).querySelector('.summary')) || (!form.matches(SAVER) && Array.prototype.some.call(form.elements, isTyped));
   }
 

@@ -2,15 +2,18 @@
 
 from collections import Counter
 from dataclasses import replace
+from io import BytesIO
 
 from playwright.sync_api import expect
 
 from tests.appraisal.rounds.helpers import LINES
 from tests.calendar.helpers import card_path, published
 from tests.cast import unit
-from tests.days import soon
+from tests.days import ago, soon
+from tests.files.samples import photograph
 from tests.journeys.judging import prepare
 from tests.meetings.editor.helpers import answered, begun
+from tests.meetings.helpers import task_given
 from tests.meetings.ready import ready, with_pages
 from tests.members.people import enrol
 from tests.visitor import Visitor
@@ -72,6 +75,22 @@ def attachments(house):
     return "feng", "/meetings/1/files"
 
 
+def photographs(house):
+    _clerk(house)
+    feng = Visitor(house.app)
+    feng.sign_in_as("feng")
+    feng.post("/meetings/1/photographs", photo=(BytesIO(photograph()), "甲.jpg"))
+    return "feng", MINUTES
+
+
+def open_tasks(house):
+    with house.app.app_context():
+        for days in (9, 8):
+            task_given("东一", day=ago(days))
+    _clerk(house)
+    return "feng", "/meetings/3/minutes"
+
+
 def _event(house):
     with house.app.test_request_context():
         key, card = published(day=soon(2), title="主题党日", wants_reply=True).id, card_path()
@@ -90,6 +109,10 @@ def event(house):
 
 def card(house):
     return None, _event(house)[1]
+
+
+def own_event(house):
+    return "feng", _event(house)[0]
 
 
 def clerks_list(house):
@@ -121,6 +144,15 @@ def tap(person, selector):
     for subject in control.locator("xpath=ancestor::form//input[@name='subject']").all():
         subject.fill("修路")
     control.click(no_wait_after=True)
+
+
+def choose(person, selector, *files):
+    """Choose files through the browser's chooser, which the page may keep shut."""
+    field = person.page.locator(selector)
+    field.evaluate("part => { while (part = part.parentElement.closest('details')) part.open = true; }")
+    with person.page.expect_file_chooser() as chooser:
+        field.click()
+    chooser.value.set_files(files)
 
 
 def comes_to_rest(person):

@@ -5,9 +5,11 @@ from playwright.sync_api import expect
 from sqlalchemy import select
 
 from tests.journeys import quick_taps as places
-from tests.journeys.quick_taps import assert_same_as_reload, comes_to_rest, lose_response, opened, tap
+from tests.journeys.hands import noisy_photograph
+from tests.journeys.quick_taps import assert_same_as_reload, choose, comes_to_rest, lose_response, opened, tap
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
-from xiqiao.meetings.models import Meeting
+from xiqiao.files.models import File
+from xiqiao.meetings.models import Meeting, RecordFile
 
 PLACE, CHAIR, RECORDER = (f"#ask-{question} .offer" for question in ("place", "chair", "recorder"))
 OTHER_CHAIR = "#ask-chair .other [value=何炳坤]"
@@ -87,6 +89,147 @@ def test_upload_and_a_press_take_turns(walker, house):
         tap(feng, "button:has-text('删除：甲')")
     feng.sees("已删除 甲")
     expect(feng.page.locator("#papers li")).to_contain_text(["乙", "丙", "丁"])
+
+
+PAGES = [noisy_photograph(number, (60, 80)) for number in (1, 2, 3)]
+NAMES = [page["name"] for page in PAGES]
+HEICS = [{"name": f"{name}.heic", "mimeType": "image/heic", "buffer": b"\0\0\0\x18ftypheic"} for name in "子丑"]
+UPLOADED = select(File.name).where(File.name.startswith("IMG")).order_by(File.id)
+CAPTION, CAPTIONS = "#words-1", select(RecordFile.words).order_by(RecordFile.id)
+#: The page, its file field, and the end of the address of the uploads.
+UPLOAD_ROWS = {
+    "photographs": (places.questions, "#photo", "/photographs"),
+    "attachments": (places.attachments, "#file", "/files"),
+    "event": (places.own_event, "#file", "/files"),
+}
+
+
+@pytest.mark.parametrize(("place", "field", "path"), UPLOAD_ROWS.values(), ids=UPLOAD_ROWS)
+def test_files_chosen_during_an_upload_are_stored_or_named(walker, house, place, field, path):
+    feng = opened(walker, house, place)
+    with house.late(path) as is_stored:
+        choose(feng, field, PAGES[0])
+        assert is_stored.wait(20)
+        choose(feng, field, *HEICS, PAGES[1])
+        choose(feng, field, PAGES[2])
+    feng.sees("已添加 3 ")
+    for heic in HEICS:
+        expect(feng.page.locator(".notice", has_text=heic["name"])).to_contain_text("兼容性最佳")
+    assert house.ask(UPLOADED) == NAMES
+
+
+def test_chooser_stays_shut_during_a_press_and_an_open_one_outlasts_its_field(walker, house):
+    feng = opened(walker, house, places.questions)
+    choosers = []
+    feng.page.on("filechooser", lambda chooser: choosers.append(chooser))
+    with feng.page.expect_file_chooser():
+        tap(feng, "#photo")
+    with house.silent():
+        tap(feng, CHAIR)
+        tap(feng, "#photo")
+        feng.sees("上一步还在发送，请稍后再选文件")
+        (chooser,) = choosers
+        chooser.set_files(PAGES)
+    feng.sees("已添加 3 张")
+    feng.sees_not("上一步还在发送")
+    expect(feng.page.locator(".shots li")).to_have_count(3)
+
+
+def test_failed_file_is_named_and_does_not_block_the_next(walker, house):
+    feng = opened(walker, house, places.attachments)
+    feng.forgiven = ("500", "ERR_FAILED")
+    feng.page.evaluate("() => { xiqiao.longer = () => 0; }")
+    feng.page.route("**/files", lambda route: route.fulfill(status=500, headers={"X-Xiqiao": "1"}), times=3)
+    choose(feng, "#file", *PAGES[:2])
+    feng.sees("已添加 1 个")
+    feng.sees(f"{NAMES[0]}：传了几次都没有传上去")
+    assert house.ask(UPLOADED) == [NAMES[1]]
+
+    feng.page.on("dialog", lambda dialog: dialog.accept())
+    with house.late("/files"):
+        choose(feng, "#file", PAGES[2])
+        feng.open("/more").sees(f"离开页面时还没有传完{NAMES[2]}")
+
+
+def test_pages_chosen_one_by_one_all_begin_the_record(walker, house):
+    feng = walker("feng").open("/meetings/new")
+    choose(feng, "#file", PAGES[0])
+    choose(feng, "#file", HEICS[0], PAGES[1])
+    expect(feng.page.locator("[name=page]:checked + label")).to_have_text(NAMES[:2])
+    feng.sees("子.heic：")
+
+
+def test_enter_in_a_caption_takes_its_turn_after_an_upload(walker, house):
+    """The second caption is the value with which the field was drawn."""
+    feng = opened(walker, house, places.photographs)
+    for number, caption in enumerate(("会场", "")):
+        with house.late("/photographs") as is_stored:
+            choose(feng, "#photo", PAGES[number])
+            assert is_stored.wait(20)
+            feng.page.locator(CAPTION).fill(caption)
+            feng.page.keyboard.press("Enter")
+            assert feng.page.locator(".htmx-request").count() == 0
+        feng.waits_for(feng.page.locator("#photographs-answer .saved"))
+        assert house.ask(CAPTIONS)[0] == caption
+    tap(feng, CHAIR)
+    feng.waits_for(feng.page.locator("#ask-chair.done"))
+
+
+def test_turn_ends_when_an_upload_replaces_the_form_that_is_saving(walker, house):
+    """Both responses wait for the end of a word in another form."""
+    feng = opened(walker, house, places.photographs)
+    method = feng.context.new_cdp_session(feng.page)
+    with feng.page.expect_response("**/words"), house.late("/photographs") as is_stored:
+        choose(feng, "#photo", PAGES[0])
+        assert is_stored.wait(20)
+        feng.page.locator(CAPTION).fill("会场")
+        tap(feng, "#main textarea")
+        method.send("Input.imeSetComposition", {"text": "sanhui", "selectionStart": 6, "selectionEnd": 6})
+    method.send("Input.insertText", {"text": "散会"})
+    tap(feng, CHAIR)
+    tap(feng, "a:has-text('查看记录')")
+    feng.page.wait_for_url("**/meetings/1")
+    expect(feng.page.locator("#main")).to_contain_text("散会")
+    assert (house.ask(CAPTIONS), house.ask(select(Meeting.chair_name))) == (["会场", ""], ["温家兴"])
+
+
+def test_turn_ends_and_the_form_works_again_when_drawing_a_response_throws(walker, house):
+    feng = opened(walker, house, places.photographs)
+    feng.forgiven = ("broken swap", "htmx:")
+    break_once = """() => document.addEventListener('htmx:beforeSwap', ({ detail }) => {
+      detail.serverResponse = { replace() { throw new Error('broken swap'); } };
+    }, { once: true })"""
+    feng.page.evaluate(break_once)
+    with feng.page.expect_event("pageerror"):
+        feng.page.locator(CAPTION).fill("会")
+        feng.page.keyboard.press("Enter")
+    feng.page.locator(CAPTION).fill("会场")
+    feng.page.keyboard.press("Enter")
+    feng.waits_for(feng.page.locator("#photographs-answer .saved"))
+    assert house.ask(CAPTIONS) == ["会场"]
+
+    feng.page.evaluate(break_once)
+    tap(feng, CHAIR)
+    feng.sees("不知道办成了没有")
+    tap(feng, CHAIR)
+    feng.waits_for(feng.page.locator("#ask-chair.done"))
+
+
+def test_forms_wait_and_keep_their_text_while_a_redirect_to_an_anchor_loads(walker, house):
+    feng = opened(walker, house, places.open_tasks)
+    tap(feng, "#ask-place .other input.control")
+    feng.page.keyboard.insert_text("文化室")
+    feng.page.evaluate("""() => addEventListener('popstate', () => {
+      const button = document.querySelectorAll('.followed li button')[1];
+      sessionStorage.waited = button.getAttribute('aria-disabled');
+      button.click();
+    })""")
+    with feng.page.expect_event("load"):
+        tap(feng, ".followed li button")
+    assert feng.page.evaluate("sessionStorage.waited") == "true"
+    expect(feng.page.get_by_label("其他地点")).to_have_value("文化室")
+    expect(feng.page.locator(".followed li button")).to_have_count(1)
+    assert_same_as_reload(feng)
 
 
 def test_ticks_after_a_press_outlast_its_redirect(walker, house):

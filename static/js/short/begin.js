@@ -9,6 +9,7 @@
   xiqiao.behaviour('reads-at-once', function (form) {
     form.querySelector('[data-without-script]').hidden = true;
     form.querySelector('input[type=file]').addEventListener('change', function () {
+      form.querySelector('[data-without-script]').hidden = false; /* The button is needed again if the request fails. */
       if (this.files.length) form.querySelector('button[type=submit]').click();
     });
   });

@@ -54,10 +54,6 @@
     }
 
     function take(file) {
-      if (list.querySelectorAll('[data-photograph]').length >= most) {
-        xiqiao.announce('warn', '最多 ' + most + ' 张照片', file.name + ' 没有加上。');
-        return;
-      }
       var item = line(file.name, function () {
         sender.drop(file);
         xiqiao.remove(item.element);
@@ -83,7 +79,11 @@
     });
 
     input.addEventListener('change', function () {
-      Array.prototype.forEach.call(input.files, take);
+      var files = Array.prototype.slice.call(input.files);
+      var room = Math.max(0, most - list.querySelectorAll('[data-photograph]').length);
+      var names = files.slice(room).map(function (file) { return file.name; });
+      files.slice(0, room).forEach(take);
+      if (names.length) xiqiao.announce('warn', '最多 ' + most + ' 张照片', names.join('、') + ' 没有加上。');
       input.value = '';
     });
 

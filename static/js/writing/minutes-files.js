@@ -1,5 +1,6 @@
 /* Files chosen on 记录会议. A Word file is read into the text at once. Scans and photographs wait for the record to begin;
-   photographs are scaled down so that many fit into one request. */
+   photographs are scaled down so that many fit into one request. A further choice would replace the waiting files, so
+   all are then sent, and the page lists them. */
 (function () {
   'use strict';
 
@@ -11,26 +12,43 @@
 
   xiqiao.behaviour('minutes-files', function (input) {
     var read = input.form.querySelector('[data-read]');
+    var held = [];
     read.hidden = true;
 
     function replaceFiles(files, blobs) {
       var transfer = new DataTransfer();
       blobs.forEach(function (blob, index) { transfer.items.add(new File([blob], files[index].name, { type: blob.type })); });
-      if (input.files[0] === files[0]) input.files = transfer.files;
+      input.files = transfer.files;
     }
 
     input.addEventListener('change', function () {
-      var files = Array.prototype.slice.call(input.files);
+      var earlier = held.filter(waits);
+      var files = held = earlier.concat(Array.prototype.slice.call(input.files));
+      var isSent = earlier.length > 0 || !files.every(waits);
       if (!files.length) return;
+      input.toggleAttribute('data-preparing', isSent);
+      try {
+        if (earlier.length) replaceFiles(files, files);
+      } catch (error) {
+        input.after(xiqiao.notice('warn', '先选的文件没有加上', earlier.map(function (file) { return file.name; }).join('、') + '。请一次选齐。'));
+        held = Array.prototype.slice.call(input.files);
+        input.removeAttribute('data-preparing');
+        read.hidden = false;
+        return;
+      }
       /* One at a time, for the memory of old phones. A browser that cannot replace the files sends them as they are. */
       files.reduce(function (before, file) {
         return before.then(function (blobs) {
           return (isPicture(file) ? xiqiao.pictures.lighter(file) : Promise.resolve(file)).then(function (blob) { return blobs.concat(blob); });
         });
       }, Promise.resolve([])).then(function (blobs) {
-        if (files.some(isPicture)) replaceFiles(files, blobs);
+        if (files === held && files.some(isPicture)) replaceFiles(files, blobs);
       }).catch(function () {}).then(function () {
-        if (!files.every(waits)) read.click();
+        if (files !== held) return;
+        input.removeAttribute('data-preparing');
+        if (!isSent) return;
+        read.hidden = false; /* It is needed again if the request fails. */
+        read.click();
       });
     });
   });

@@ -32,10 +32,12 @@ class ChosenFiles:
     #: Pictures of the Word file.
     pictures: list[Received] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
+    #: A sentence for each file that was refused beside accepted ones.
+    refusals: list[str] = field(default_factory=list)
 
 
 def read_chosen_files(uploads: Sequence[FileStorage]) -> ChosenFiles:
-    """Read the uploads without the write lock; this ends the transaction. Raises RuleBroken."""
+    """Read the uploads without the write lock; this ends the transaction. Raises RuleBroken if none is accepted."""
     if len(uploads) > MOST_FILES:
         raise RuleBroken(f"一份记录最多 {MOST_FILES} 张照片，现在选了 {len(uploads)} 个文件，都没有收。", "file")
     chosen = ChosenFiles()
@@ -44,22 +46,29 @@ def read_chosen_files(uploads: Sequence[FileStorage]) -> ChosenFiles:
     if word_count > 1:
         raise RuleBroken(f"一个 Word 文件记一次会议，现在选了 {word_count} 个，都没有收。请一次选一个。", "file")
     for file in files:
-        if file.name.lower().endswith((".doc", ".wps")) and not file.inspected:
-            raise RuleBroken("请在 Word 或 WPS 里打开这份文件，复制全文粘贴到这里，或者另存为 .docx 再传。", "file")
-        if file.inspected is None:
-            raise RuleBroken(f"{file.name}：{file.fault}", "file")
-        if file.inspected.mime in (*IMAGES, PDF):
-            chosen.pages.append(file)
-        elif file.inspected.mime == DOCX:
-            with reading_aside():
-                _add_word_file(chosen, file.name, file.inspected.content)
-        else:
-            raise RuleBroken(
-                f"{file.name}：这里只收 Word（.docx）、照片和 PDF 扫描件，其他文件请稍后作为附件添加。", "file"
-            )
-        if file.inspected.warning:
-            chosen.warnings.append(file.inspected.warning)
+        try:
+            _add_file(chosen, file)
+        except RuleBroken as error:
+            chosen.refusals.append(f"{file.name}：{error.sentence.removeprefix(f'{file.name}：')}")
+    if chosen.refusals and not (chosen.pages or chosen.texts):
+        raise RuleBroken("".join(chosen.refusals), "file")
     return chosen
+
+
+def _add_file(chosen: ChosenFiles, file: Received) -> None:
+    if file.name.lower().endswith((".doc", ".wps")) and not file.inspected:
+        raise RuleBroken("请在 Word 或 WPS 里打开这份文件，复制全文粘贴到这里，或者另存为 .docx 再传。")
+    if file.inspected is None:
+        raise RuleBroken(file.fault)
+    if file.inspected.mime in (*IMAGES, PDF):
+        chosen.pages.append(file)
+    elif file.inspected.mime == DOCX:
+        with reading_aside():
+            _add_word_file(chosen, file.name, file.inspected.content)
+    else:
+        raise RuleBroken("这里只收 Word（.docx）、照片和 PDF 扫描件，其他文件请稍后作为附件添加。")
+    if file.inspected.warning:
+        chosen.warnings.append(file.inspected.warning)
 
 
 def _add_word_file(chosen: ChosenFiles, name: str, content: bytes) -> None:
