@@ -64,6 +64,7 @@ def test_dangerous_or_broken_upload_is_refused_with_a_message():
         ("empty", b"", "空的"),
         ("html", b"<!doctype html><script>alert(1)</script>", "只能上传"),
         ("gif", b"GIF89a" + b"\0" * 20, "只能上传"),
+        ("heic", b"\0\0\0\x18ftypheic" + b"\0" * 20, "兼容性最佳"),
         ("old word", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + b"\0" * 100, "另存为"),
         ("plain zip", packed("readme.txt"), "压缩包.*PDF"),
         ("slides with a macro", packed("ppt/presentation.xml", "ppt/vbaProject.bin"), "宏"),
@@ -83,6 +84,30 @@ def test_a_photograph_of_50_megapixels_is_made_smaller_and_has_a_thumbnail():
     inspected = inspect(picture(size=(8192, 6144)), "照片.jpg")
     assert Image.open(io.BytesIO(inspected.content)).size == (2400, 1800)
     assert Image.open(io.BytesIO(inspected.thumbnail)).size == (480, 360)
+
+
+@pytest.mark.parametrize(
+    ("chosen_size", "stored_size"),
+    [
+        ((400, 180), (240, 108)),
+        ((100, 250), (96, 240)),
+        ((100, 251), (100, 251)),
+        ((120, 1920), (60, 960)),
+        ((1920, 120), (960, 60)),
+    ],
+)
+def test_long_picture_is_limited_by_its_area_and_any_other_by_its_side(monkeypatch, chosen_size, stored_size):
+    monkeypatch.setattr(uploads, "LONGEST_SIDE", 240)
+    assert Image.open(io.BytesIO(inspect(picture(size=chosen_size), "x").content)).size == stored_size
+
+
+def test_long_picture_with_a_palette_keeps_its_thin_strokes(monkeypatch):
+    monkeypatch.setattr(uploads, "LONGEST_SIDE", 240)
+    screenshot, content = Image.new("RGB", (120, 1920), "white"), io.BytesIO()
+    screenshot.paste("black", (0, 100, 120, 101))
+    screenshot.convert("P").save(content, "PNG")
+    darkest, _ = Image.open(io.BytesIO(inspect(content.getvalue(), "x").content)).convert("L").getextrema()
+    assert darkest < 200
 
 
 def test_a_picture_of_too_many_pixels_is_refused_before_it_is_decoded(monkeypatch):
@@ -114,9 +139,10 @@ def test_large_pictures_are_scaled_down_one_at_a_time_before_rotation(monkeypatc
         busy.release()
         return exif_transpose(image)
 
+    monkeypatch.setattr(uploads, "LONGEST_SIDE", 240)
     monkeypatch.setattr(ImageOps, "exif_transpose", turn)
     with ThreadPoolExecutor(5) as threads:
-        assert len([*threads.map(inspect, [picture("PNG", (3000, 10))] * 5, ["扫描.png"] * 5)]) == 5
+        assert len([*threads.map(inspect, [picture("PNG", (300, 200))] * 5, ["扫描.png"] * 5)]) == 5
     assert turned == [uploads.LONGEST_SIDE] * 5
 
 

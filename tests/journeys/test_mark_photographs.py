@@ -51,7 +51,7 @@ def test_photographs_taken_offline_are_uploaded_exactly_once_after_reconnecting(
             const put = xiqiao.photographs.put;
             xiqiao.photographs.put = (...all) => new Promise(done => setTimeout(done, 1000)).then(() => put(...all));
         }""")
-        choose(gu, "公开栏", noisy_photograph(1, (1700, 100)), noisy_photograph(2, (100, 1700)), NO_PICTURE)
+        choose(gu, "公开栏", noisy_photograph(1, (1700, 700)), noisy_photograph(2, (100, 1700)), NO_PICTURE)
         gu.sees("正在保存照片，先别关这一页")
         gu.sees("通知.jpg：这里只收照片")
         gu.sees_not("正在保存照片")
@@ -67,7 +67,7 @@ def test_photographs_taken_offline_are_uploaded_exactly_once_after_reconnecting(
     line(gu, "已保存")
     calm(gu)
     assert marks_of(house.app) == {"公开栏": "1"}
-    assert arrived(house.app) == [("公开栏", 1600), ("公开栏", 1600)]
+    assert arrived(house.app) == [("公开栏", 1600), ("公开栏", 1700)]  # a long picture keeps its length
     expect(card(gu, "公开栏").locator("img")).to_have_count(0)
     gu.step("arrived")
     card(gu, "公开栏").get_by_role("link", name="照片 2 张").click()
@@ -78,8 +78,9 @@ def test_photographs_taken_offline_are_uploaded_exactly_once_after_reconnecting(
 def test_mark_is_saved_even_if_the_device_has_no_room_for_its_photograph(gu, house):
     gu.page.evaluate("() => { xiqiao.photographs.put = () => Promise.reject(new Error('full')); }")
     tap(gu, "公开栏", "−1")
-    choose(gu, "公开栏", noisy_photograph(1, SMALL))
-    gu.sees("这台设备存不下照片，分数不受影响")
+    choose(gu, "公开栏", noisy_photograph(1, SMALL), NO_PICTURE)
+    gu.sees("IMG_0001.jpg：这台设备存不下照片，分数不受影响")
+    gu.sees("通知.jpg：这里只收照片")
     expect(card(gu, "公开栏").get_by_role("link", name="照片")).to_be_visible()
     line(gu, "已保存")
     assert marks_of(house.app) == {"公开栏": "1"}

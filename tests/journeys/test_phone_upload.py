@@ -1,11 +1,14 @@
 """Photographs from a phone appear on the recorder's screen."""
 
 import re
+from io import BytesIO
 
+from PIL import Image
 from playwright.sync_api import expect
 
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import noisy_photograph
+from tests.journeys.quick_taps import choose, opened, questions
 from tests.meetings.ready import ready
 
 
@@ -32,3 +35,15 @@ def test_photographs_uploaded_from_a_phone_appear_on_the_desktop_page(walker, ho
     phone.press("完成")
     phone.arrives("上传完成")
     expect(feng.page.get_by_role("button", name="生成二维码")).to_be_visible()
+
+
+def test_long_transparent_screenshot_keeps_its_width_and_gets_a_white_ground(walker, house):
+    screenshot, content = Image.new("LA", (600, 12000)), BytesIO()
+    screenshot.paste((0, 255), (0, 0, 600, 100))
+    screenshot.convert("RGBA").quantize(2).save(content, "PNG", compress_level=0)  # large enough to be scaled
+    feng = opened(walker, house, questions)
+    choose(feng, "#photo", {"name": "长图.png", "mimeType": "image/png", "buffer": content.getvalue()})
+    feng.sees("已添加 1 张")
+    stored = Image.open(BytesIO(feng.page.request.get("/meetings/1/files/1").body()))
+    assert (stored.format, stored.size) == ("JPEG", (536, 10733))
+    assert [stored.getpixel((9, y)) for y in (9, 900)] == [(0, 0, 0), (255, 255, 255)]

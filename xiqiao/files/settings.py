@@ -4,8 +4,11 @@
 LARGEST = 20 * 1024 * 1024
 LARGEST_IN_WORDS = f"{LARGEST >> 20} MB"
 #: Longest side of a stored photograph, in pixels. Browsers shrink photographs before the upload, with limits of their
-#: own in `static/js/uploads/pictures.js` and `static/js/sheet/mark-photographs.js`.
+#: own in `static/js/uploads/pictures.js` and `static/js/marks/50-photographs-store.js`.
 LONGEST_SIDE = 2400
+#: A picture whose sides differ by more than this factor, such as a scrolling screenshot, may be longer. Its area is
+#: limited to the square of `LONGEST_SIDE`. The widest ordinary format of a phone's camera is 22:9.
+LONG_RATIO = 2.5
 THUMBNAIL_SIDE = 480
 #: Quality of JPEG and WebP images, from 0 to 100.
 QUALITY = 82

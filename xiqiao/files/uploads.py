@@ -5,6 +5,7 @@ nothing is unpacked before its declared size is known.
 """
 
 import io
+import math
 import threading
 import zipfile
 from collections.abc import Iterable
@@ -18,10 +19,12 @@ from werkzeug.datastructures import FileStorage
 from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.secrecy import secrecy_warning
-from xiqiao.files.settings import IMAGES, LARGEST, LONGEST_SIDE, OFFICE_TYPES, QUALITY, THUMBNAIL_SIDE
+from xiqiao.files.settings import IMAGES, LARGEST, LONG_RATIO, LONGEST_SIDE, OFFICE_TYPES, QUALITY, THUMBNAIL_SIDE
 
 #: Most pixels of a photograph: the resolution of a phone camera with 50 megapixels.
 PIXELS_MOST = 8192 * 6144
+#: Longest side of a long picture: the most that JPEG can hold.
+_LONGEST_STRIP = 65_500
 #: Decoding a picture takes up to 800 MB, so each process decodes one at a time.
 DECODING = threading.Lock()
 #: Limits against zip bombs: unpacked bytes, compression ratio and number of parts of an office document.
@@ -32,6 +35,9 @@ MEMBERS_MOST = 5_000
 RATIO_ALLOWANCE = 1_000_000
 
 ALLOWED_TYPES = "只能上传图片（jpg、png、webp）、PDF、Word（docx）、Excel（xlsx）和幻灯片（pptx）文件。"
+_HEIC_ADVICE = "苹果手机请在“设置-相机-格式”里选“兼容性最佳”再拍。"
+#: Bytes 4 to 11 of HEIC pictures and their sequences.
+_HEIC_MARKS = (b"ftypheic", b"ftypheix", b"ftyphevc", b"ftyphevx", b"ftypmif1", b"ftypmsf1")
 #: Length of the column `File.name`. A longer name is cut to `LONGEST_STEM`, which leaves room for its suffix.
 LONGEST_NAME = 120
 LONGEST_STEM = 110
@@ -78,6 +84,8 @@ def sniff(content: bytes) -> str:
         raise RuleBroken(f"这是压缩包或其他文件，{ALLOWED_TYPES}", "file")
     if content[:8] == b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1":  # the container of Office before 2007
         raise RuleBroken("这是旧版 Office 文件（.doc/.xls/.ppt），请另存为 .docx、.xlsx 或 .pptx 后再传。", "file")
+    if content[4:12] in _HEIC_MARKS:
+        raise RuleBroken(f"不能上传 HEIC 格式的照片。{_HEIC_ADVICE}", "file")
     kind = filetype.guess(content)
     if kind is None or kind.mime not in IMAGES:
         raise RuleBroken(ALLOWED_TYPES, "file")
@@ -121,8 +129,7 @@ def clean_image(content: bytes, image_format: str) -> tuple[bytes, bytes]:
         with DECODING:
             original.draft("RGB", (LONGEST_SIDE, LONGEST_SIDE))
             original.load()
-            original.thumbnail((LONGEST_SIDE, LONGEST_SIDE))
-            image: Image.Image = ImageOps.exif_transpose(original)  # makes a copy, so it comes after the shrinking
+            image = ImageOps.exif_transpose(_shrink(original))  # makes a copy, so it comes after the shrinking
             thumbnail = image.copy()
             thumbnail.thumbnail((THUMBNAIL_SIDE, THUMBNAIL_SIDE))
             return _encode(image, image_format), _encode(thumbnail, image_format)
@@ -130,6 +137,18 @@ def clean_image(content: bytes, image_format: str) -> tuple[bytes, bytes]:
         raise
     except Exception as error:  # decoders raise undocumented errors for broken, huge or rare pictures
         raise RuleBroken("图片已损坏、太大或格式少见，打不开。请重新拍摄，或缩小后另存为 jpg。", "file") from error
+
+
+def _shrink(image: Image.Image) -> Image.Image:
+    """Limit the longest side of an image, or the area of a long one. The image itself may be changed."""
+    scale = min(LONGEST_SIDE / math.sqrt(image.width * image.height), _LONGEST_STRIP / max(image.size))
+    if max(image.size) <= LONG_RATIO * min(image.size):
+        image.thumbnail((LONGEST_SIDE, LONGEST_SIDE))
+    elif scale < 1:
+        if image.mode in ("1", "P"):  # Pillow scales these by dropping pixels, and thin strokes with them
+            image = image.convert("RGBA" if image.has_transparency_data else "RGB")
+        image.thumbnail((max(1, int(image.width * scale)), max(1, int(image.height * scale))))
+    return image
 
 
 def _encode(image: Image.Image, image_format: str) -> bytes:
@@ -191,7 +210,7 @@ def _inspect_upload(upload: FileStorage, *, only_images: bool, largest: int) -> 
     content = upload.stream.read()
     try:
         if only_images and not _is_image(content):
-            raise RuleBroken("这里只收照片（jpg、png、webp）。苹果手机请在“设置-相机-格式”里选“兼容性最佳”再拍。")
+            raise RuleBroken(f"这里只收照片（jpg、png、webp）。{_HEIC_ADVICE}")
         return Received(name, inspect(content, name, largest))
     except RuleBroken as error:
         return Received(name, inspected=None, fault=error.sentence)

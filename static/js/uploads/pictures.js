@@ -3,8 +3,9 @@
   'use strict';
 
   var xiqiao = window.xiqiao;
-  /* The server scales photographs to its own limit: LONGEST_SIDE in files/settings.py. */
+  /* The server scales photographs to its own limits: LONGEST_SIDE and LONG_RATIO in files/settings.py. */
   var LONGEST = 2400;
+  var LONG_RATIO = 2.5;
   var QUALITY = 0.85;
   var SMALL_ENOUGH = 600 * 1024;
   /* The types that the server accepts. A phone that is asked for these usually converts its own format (HEIC), but not
@@ -44,12 +45,29 @@
     }).then(function (isTaken) { return isTaken || picture(file); }).then(function () { return ''; }, function () { return ONLY_PHOTOGRAPHS; });
   }
 
-  function drawn(image, longest) {
+  /* Return the width and height at which the image has no side above `longest`. */
+  function fitted(image, longest) {
     var scale = Math.min(1, longest / Math.max(image.naturalWidth, image.naturalHeight));
+    return [Math.round(image.naturalWidth * scale), Math.round(image.naturalHeight * scale)];
+  }
+
+  /* A long screenshot is limited by its area, so that its text stays legible. */
+  function sizeToSend(image, longest) {
+    var width = image.naturalWidth;
+    var height = image.naturalHeight;
+    if (Math.max(width, height) <= LONG_RATIO * Math.min(width, height)) return fitted(image, longest);
+    var scale = Math.min(1, LONGEST / Math.sqrt(width * height));
+    return [Math.floor(width * scale), Math.floor(height * scale)];
+  }
+
+  function drawn(image, size) {
     var canvas = document.createElement('canvas');
-    canvas.width = Math.round(image.naturalWidth * scale);
-    canvas.height = Math.round(image.naturalHeight * scale);
-    canvas.getContext('2d').drawImage(image, 0, 0, canvas.width, canvas.height);
+    canvas.width = size[0] || 1;
+    canvas.height = size[1] || 1;
+    var context = canvas.getContext('2d');
+    context.fillStyle = '#fff'; /* JPEG has no transparency, and would show black instead. */
+    context.fillRect(0, 0, canvas.width, canvas.height);
+    context.drawImage(image, 0, 0, canvas.width, canvas.height);
     return canvas;
   }
 
@@ -58,7 +76,7 @@
   function shrunk(file, longest, quality) {
     if (!canShrink()) return Promise.resolve(file);
     return picture(file).then(function (image) {
-      return new Promise(function (done) { drawn(image, longest).toBlob(done, 'image/jpeg', quality); });
+      return new Promise(function (done) { drawn(image, sizeToSend(image, longest)).toBlob(done, 'image/jpeg', quality); });
     }).then(function (blob) {
       return blob && (blob.size < file.size || !TAKEN.test(file.type)) ? blob : file;
     }, function () { return file; });
@@ -70,7 +88,7 @@
     lighter: lighter,
     /* Resolve with a thumbnail as a data: URL, or with '' if the browser cannot decode the file. */
     small: function (file) {
-      return picture(file).then(function (image) { return drawn(image, 96).toDataURL('image/jpeg', 0.6); }, function () { return ''; });
+      return picture(file).then(function (image) { return drawn(image, fitted(image, 96)).toDataURL('image/jpeg', 0.6); }, function () { return ''; });
     }
   };
 
