@@ -176,7 +176,7 @@
         xiqiao.remove(warning);
         warning = null;
       } else if (!warning) {
-        warning = xiqiao.notice('warn', '草稿有一部分没有恢复', '这一页现在没有对应的栏目或选项，请核对。这部分还在草稿里，可以在“我的工作台”导出。', [
+        warning = xiqiao.notice('warn', '草稿有一部分没有恢复', '这一页现在没有对应的栏目或选项，请核对。这部分还在草稿里，可以在“工作台”导出。', [
           xiqiao.button('丢弃这部分', function () {
             fill({}, {});
             placeRest();
