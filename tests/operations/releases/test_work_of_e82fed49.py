@@ -12,7 +12,7 @@ import pytest
 from sqlalchemy import select
 
 from tests import engines
-from tests.cast import account, member, one
+from tests.cast import member, one, person
 from tests.days import stop_clock
 from tests.matters.telling import done, read_whole
 from tests.meetings.editor.clerk import Clerk
@@ -73,7 +73,7 @@ def test_clerks_card_can_still_correct_the_reply_that_it_entered(visitor, in_db)
 def test_project_completed_in_december_and_evaluated_in_january_counts_in_one_year(context, monkeypatch):
     stop_clock(monkeypatch, at_hour(date(2027, 1, 8), 10))
     done(read_whole(one(Matter, title=PROJECT)), by="lin", satisfaction=Satisfaction.SATISFIED)
-    assert [len(projects_of_year(account("lin"), year)[0]) for year in (2026, 2027)] == [1, 0]
+    assert [len(projects_of_year(person("lin"), year)[0]) for year in (2026, 2027)] == [1, 0]
 
 
 def test_waiting_list_of_projects_brings_the_namesake_that_the_release_had_skipped(lin, in_db):
