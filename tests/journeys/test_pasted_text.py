@@ -62,6 +62,8 @@ def test_pasted_minutes_keep_their_formatting(walker, house):
     feng.open(f"/meetings/{key}/minutes")
     name = f"#item{item}-text"
     field = feng.page.locator(name)
+    feng.page.evaluate(PASTE, [name, "<table><tr><td><tr><td>签名：<tr><td><img><tr><td>&nbsp;<tr><td></table>", ""])
+    expect(field).to_have_value("签名：\n[表格]\n｜[并左]\n｜[并左]\n[/表格]\n")
     for html in (WORD, WPS, PAGE):
         field.fill("")
         feng.page.evaluate(PASTE, [name, html, ""])

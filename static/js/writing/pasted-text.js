@@ -89,7 +89,7 @@
       }
       if (BLOCK.test(node.tagName)) end();
       if (node.tagName === 'TABLE') {
-        lines = lines.concat(root.closest('table') ? rowsOf(node) : tableOf(node));
+        lines = lines.concat(root.closest('table') ? rowsOf(node) : tableOf(node, lines.length > 0));
         return;
       }
       if (node.tagName === 'LI') mark = markOfItem(node);
@@ -108,8 +108,19 @@
     return Array.prototype.map.call(table.rows, function (row) { return tidy(row.textContent); }).filter(Boolean);
   }
 
-  /* Convert a table. One with a single column is only a frame around text and becomes plain lines. */
-  function tableOf(table) {
+  /* A table of one column becomes plain lines. Only empty rows below some text stay a table, as room for signatures. */
+  function frameOf(table, followsText) {
+    var lines = [];
+    Array.prototype.forEach.call(table.rows, function (row) {
+      var written = linesOf(row);
+      if (written.length || row.querySelector('img')) lines = lines.concat(written);
+      else if (lines[lines.length - 1] === '[/表格]') lines.splice(-1, 0, '｜[并左]');
+      else if (followsText || lines.length) lines.push('[表格]', '｜[并左]', '[/表格]');
+    });
+    return lines;
+  }
+
+  function tableOf(table, followsText) {
     var rows = Array.prototype.map.call(table.rows, function () { return []; });
     Array.prototype.forEach.call(table.rows, function (row, at) {
       var column = 0;
@@ -124,9 +135,7 @@
       });
     });
     rows = rows.filter(function (row) { return row.length; });
-    if (!rows.some(function (row) { return row.length > 1; })) {
-      return rows.map(function (row) { return row[0].split('[换行]').join('\n'); }).filter(Boolean);
-    }
+    if (!rows.some(function (row) { return row.length > 1; })) return frameOf(table, followsText);
     return ['[表格]'].concat(rows.map(function (row) {
       var cells = Array.prototype.map.call(row, function (cell) { return cell || ''; });
       return cells.join(cells.join('').indexOf('｜') < 0 ? '｜' : '\t');

@@ -107,6 +107,13 @@ def test_cells_keep_their_columns_and_deleted_rows_are_left_out():
     assert read(f"<w:tbl>{''.join(rows)}</w:tbl>") == ("[表格]\n是｜否\n｜√\n甲 |  | √\n[/表格]", [])
 
 
+def test_table_of_one_column_keeps_its_empty_rows():
+    picture = cell("<w:drawing><a:blip/></w:drawing>")
+    cells = (cell(""), cell("签名："), cell(""), cell(" "), cell("散会"), picture)
+    rows = "".join(f"<w:tr>{content}</w:tr>" for content in cells)
+    assert read(f"<w:tbl>{rows}</w:tbl>") == ("签名：\n[表格]\n｜[并左]\n｜[并左]\n[/表格]\n散会", [])
+
+
 @pytest.mark.parametrize(
     ("number_format", "pattern", "mark", "omissions"),
     [

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from itertools import groupby
+from itertools import chain, groupby
 from operator import attrgetter
 from typing import Any, NamedTuple
 
@@ -81,6 +81,11 @@ def _marked_text(pieces: Iterable[_Piece]) -> str:
     return "".join(parts)
 
 
+def _empty_table(row_count: int) -> list[str]:
+    """Return the lines of a table of empty rows. Each has two joined cells, since an empty line would be no row."""
+    return [TABLE, *[f"｜{JOINED_LEFT}"] * row_count, TABLE_END] if row_count else []
+
+
 class WordText:
     """Reader of one document. Once its `lines` are read, `omissions` has what they lack."""
 
@@ -94,6 +99,8 @@ class WordText:
         self._fields = list[_Field]()
         #: A drop cap (首字下沉) is a paragraph of its own, and waits here for the rest of its sentence.
         self._drop_cap = list[_Piece]()
+        #: Whether any words have been read. An empty frame above them is decoration, and would displace the title.
+        self._has_text = False
 
     def lines(self, parent: Any = None, *, is_in_cell: bool = False) -> Iterator[str]:
         for element in content_elements(self.document.element.body if parent is None else parent, self.omissions):
@@ -119,15 +126,26 @@ class WordText:
             row: list(self._children(row, "w:tc", deleted_by=("w:tcPr", "w:cellDel")))
             for row in self._children(table, "w:tr", deleted_by=("w:trPr", "w:del"))
         }
-        if all(len(cells) <= 1 for cells in rows.values()):  # only a frame
-            for cell in (cell for cells in rows.values() for cell in cells):
-                yield from self.lines(cell, is_in_cell=is_in_cell)
+        if all(len(cells) <= 1 for cells in rows.values()):
+            yield from self._frame((cell for cells in rows.values() for cell in cells), is_in_cell=is_in_cell)
         elif is_in_cell:
             yield from self._nested_table(rows.values())
         else:
             yield TABLE
             yield from (self._row(row, cells) for row, cells in rows.items())
             yield TABLE_END
+
+    def _frame(self, cells: Iterable[Any], *, is_in_cell: bool) -> Iterator[str]:
+        """Yield a table of one column as plain lines. Only its empty rows stay a table, as room for signatures."""
+        empty_count = 0
+        for cell in cells:
+            lines = self.lines(cell, is_in_cell=is_in_cell)
+            if (first := next(lines, None)) is not None:
+                yield from chain(_empty_table(empty_count), [first], lines)
+                empty_count = 0
+            elif self._has_text and not (is_in_cell or has_descendant(cell, "w:drawing", "w:pict")):
+                empty_count += 1
+        yield from _empty_table(empty_count)
 
     def _nested_table(self, rows: Iterable[list[Any]]) -> Iterator[str]:
         """Return a table within a cell as lines. One with empty cells keeps its rows, so a tick keeps its column."""
@@ -159,6 +177,7 @@ class WordText:
             if text or (mark != BULLET and not "".join(run.text or "" for run in paragraph.iter(tag("w:t"))).strip()):
                 text = mark + text
         lines = list(filter(None, map(str.strip, text.split("\n"))))
+        self._has_text |= bool(lines)
         boxed_lines = [piece.text for piece in pieces if piece.is_boxed]
         return boxed_lines + lines if pieces and pieces[0].is_boxed else lines + boxed_lines
 
