@@ -149,3 +149,8 @@ def test_star_list_may_have_one_column_per_year(take_stars):
     changes = [row.changed for row in staged_rows(take_stars(*rows, above=above))]
     assert changes == [{"2023年": ["", "三星"]}, {"2024年": ["", "四星"]}, {"2024年": ["", "五星"]}]
     assert actions(take_stars(["东一服务站", "东一", "三星", None], above=above)) == [Action.NEW]
+
+
+def test_unrated_station_is_refused_without_the_advice_to_enter_it_as_failed():
+    with pytest.raises(ValueError, match="原来的星级不变"):
+        read_star("未评定（评委不足）")

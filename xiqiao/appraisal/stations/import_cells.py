@@ -7,7 +7,7 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from xiqiao.appraisal.rounds.rules import HIGHEST_STAR, ONE_TO_FIVE, STARS
+from xiqiao.appraisal.rounds.rules import HIGHEST_STAR, ONE_TO_FIVE, STARS, UNRATED
 from xiqiao.appraisal.rubrics.entries import decimal_of
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
@@ -68,6 +68,8 @@ def read_star(cell: Any) -> cells.Value:
     # Only filled stars count, as in ★★★☆☆. Hollow ones alone are refused below: ☆☆☆ may mean three or none.
     if re.fullmatch(rf"[★☆⭐]{{1,{HIGHEST_STAR}}}", text) and text.strip("☆"):
         return len(text.replace("☆", ""))
+    if text == UNRATED:
+        raise ValueError("未评定的不用导入，原来的星级不变。")
     if text in NO_STAR:
         return 0
     # A digit or numeral, alone or followed by 星, 星级 or 颗星.
