@@ -18,7 +18,7 @@ from xiqiao.calendar.events import digest
 from xiqiao.calendar.events.actions import take_back_event
 from xiqiao.calendar.events.announced_changes import last_correction
 from xiqiao.calendar.events.digest import AT_ONCE, DIGEST, digest_text, ensure_digest
-from xiqiao.calendar.models import NoticeKind
+from xiqiao.calendar.models import Audience, NoticeKind
 from xiqiao.calendar.settings import CHANNEL_RULES, DIGEST_HOUR
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -285,3 +285,27 @@ def test_digest_names_only_the_present_place_after_several_changes(group):
     text = digest.digest_text(soon(1), now())
     assert re.findall("樵山文化中心|陈伯家|李婶家|村史馆", text) == ["村史馆"]
     assert "李婶家 → 村史馆" in last_correction(loaded(key), now()).sentence
+
+
+def test_digest_does_not_call_a_new_online_link_a_new_place(group):
+    edit(town(), online="腾讯会议 8848")
+    text = digest_text(soon(1), now())
+    assert re.findall("线上方式已更新|地点已改|8848", text) == ["线上方式已更新"]
+
+
+def test_digest_keeps_the_reason_of_a_move_that_a_new_place_follows(group):
+    event = town()
+    put_off(event, soon(20))
+    edit(event, place_words="村史馆")
+    assert re.findall("台风|樵山文化中心|村史馆", digest_text(soon(1), now())) == ["台风", "村史馆"]
+
+
+def test_digest_tells_what_changed_together_with_the_place(group):
+    event = town()
+    event.audience = Audience.OPEN
+    old_time = event_time_text(event)
+    hours = {"starts_at": at(soon(20), "19:30"), "ends_at": at(soon(20), "21:00")}
+    edit(event, "樵山文化中心停电", place_words="村史馆", online="腾讯会议", **hours)
+    text = digest_text(soon(1), now())
+    assert [part for part in (old_time, "村史馆", "线上方式已更新", "请再报一次") if part not in text] == []
+    assert "樵山文化中心" not in text

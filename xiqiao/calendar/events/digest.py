@@ -4,6 +4,7 @@ Each is a job that puts one message into the outbox, under a unique key. No job 
 The office sets the hour of the digest and the kinds of notices that are sent.
 """
 
+import re
 from collections.abc import Sequence
 from datetime import date, datetime
 from zlib import crc32
@@ -31,6 +32,12 @@ DIGEST = "calendar.digest"
 AT_ONCE = "calendar.at_once"
 #: A group chat accepts about 2,000 bytes in a message, so further lines of a section are only counted.
 MOST_LINES = 12
+#: The program's own wording in the stored sentence of an edit or a move: of a place, and of what else people must know.
+_PLACE_CLAUSE = re.compile("阵地：|地点：|地点改回")
+_OTHER_CLAUSE = re.compile(
+    "(?:^[^：]*，|^|[；。])((?:时间|线路|参加范围)：[^；。]* → [^；。]*"
+    "|线上方式已更新|线上方式已去掉|报过名的，要来请再报一次)"
+)
 
 
 def is_sent_out(kind: NoticeKind) -> bool:
@@ -173,16 +180,18 @@ def _change_line(change: EventChange, count: int) -> str:
 
 
 def _may_name_former_place(change: EventChange) -> bool:
-    """Return whether the place changed with this change or since. The former one may be somebody's home."""
+    """Return whether the sentence names a place that changed then or since. It may be somebody's home."""
     if change.what is Change.CANCELLED:
+        return False
+    if change.what in (Change.EDITED, Change.MOVED) and not (change.guest_id or _PLACE_CLAUSE.search(change.sentence)):
         return False
     relocations = select(EventChange).filter_by(event_id=change.event_id, has_new_place=True)
     return bool(db.session.scalar(select(relocations.where(EventChange.id >= change.id).exists())))
 
 
 def _present_plan_text(change: EventChange) -> str:
-    """Describe the event as it is now, in place of the stored sentence."""
+    """Describe the event as it is now, and what else changed. The reason is left out, since it may name the place."""
     event = db.session.scalars(select(Event).filter_by(id=change.event_id).options(*WHOLE_EVENTS)).unique().one()
-    old_day = f"原定{short_day(change.old_day)}。" if change.old_day and change.old_day != event.day else ""
-    facts = (event_time_text(event), local_place_text(event), audience_text(event))
-    return f"{old_day}地点已改。现在的安排：{'，'.join(filter(None, facts))}。"
+    facts = "，".join(filter(None, (event_time_text(event), local_place_text(event), audience_text(event))))
+    news = "地点已改。" if change.has_new_place else ""
+    return "。".join([f"{news}现在的安排：{facts}", *_OTHER_CLAUSE.findall(change.sentence), ""])
