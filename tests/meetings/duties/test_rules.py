@@ -227,3 +227,9 @@ def test_board_has_no_rows_until_the_branch_has_been_enabled_for_a_whole_month(b
 def test_duty_board_links_to_adjacent_periods_and_between_quarter_and_year():
     assert [[*query.values()] for _, query in period_links(SPRING)] == [[2026, 1], [2026, 3], [2026]]
     assert [[*query.values()] for _, query in period_links(YEAR)] == [[2025], [2027], [2026, 1]]
+
+
+def test_months_before_enabling_are_not_blamed_on_a_committee_that_was_registered_later():
+    debtor = branch(large=EVER, enabled=since("03-01"), committee=since("04-01"))
+    omissions = [duty.omission and duty.omission.label for duty in duties_of(debtor, COMMITTEE)]
+    assert omissions[:4] == ["启用以前", "启用以前", "没有登记支委", None]
