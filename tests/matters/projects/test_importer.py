@@ -73,7 +73,7 @@ def test_project_list_with_a_title_and_irregular_cells_is_imported(context):
 
     assert actions(take_in(HEAD, PARK)) == [Action.SAME]
     assert actions(take_in(HEAD, LIGHTS, year=YEAR - 1)) == [Action.NEW], "it began later"
-    assert actions(take_in(HEAD, PARK, LIGHTS, year=YEAR + 1)) == [Action.SAME, Action.CONFLICT], "one may go on"
+    assert actions(take_in(HEAD, PARK, LIGHTS, year=YEAR + 1)) == [Action.CONFLICT] * 2, "both are asked about"
     rolled_back(batch)
     assert not projects()
     assert not db.session.scalars(select(SearchPassage).where(SearchPassage.sitting_id.is_(None))).all()

@@ -89,11 +89,12 @@ def test_reopened_project_is_on_the_list_of_the_new_year(completed):
     reopen(completed, "漏水", edit(completed, "lin"))
     plan(read_whole(completed), [], starts_on=PLANNED_ON)
     evaluate(done(read_whole(completed)), "修好")
-    assert (listed(2026), listed(2027)) == (["已完成 建成 满意"], ["已完成 修好 满意"])
+    assert (listed(2026), listed(2027)) == (["推进中 建成 满意"], ["已完成 修好 满意"])
+    assert summary(projects_on(cast.person("lin"), date(2026, 12, 31))[0]) == ["已完成"]
 
 
 def test_evaluation_after_a_further_milestone_belongs_to_the_new_year(completed):
     plan(completed, [], starts_on=PLANNED_ON)
     assert listed(2027) == ["推进中"]
     evaluate(done(read_whole(completed)), "扩建")
-    assert (listed(2026), listed(2027)) == (["已完成"], ["已完成 扩建 满意"])
+    assert (listed(2026), listed(2027)) == (["推进中"], ["已完成 扩建 满意"])

@@ -41,7 +41,7 @@ class ListedProject:
         return self.matter is not None and self.matter.is_open and self.matter.responsible is None
 
     def has_ended_before(self, year: int) -> bool:
-        """Return whether it was dropped or completed before that year, and so cannot continue in it."""
+        """Return whether it was dropped or completed before that year."""
         if self.matter is None:
             return False
         snapshot = ProjectSnapshot(self.matter, on=date.max, late_before=date.max)
@@ -83,8 +83,8 @@ class KnownProjects:
                 advice = "请在“重点项目”里打开它，列入清单并定责；是另一个项目的，请换个名称再传。"
                 return conflict(row, f"已经登记为候选，还没有定责（{known.label}）。{advice}")
         for known in of_unit:
-            if known.starts_on.year < year and not known.has_ended_before(year):
-                return _continuation_outcome(row, known)
+            if known.starts_on.year < year:
+                return _continuation_outcome(row, known, year)
         return None
 
     def namesake_warning(self, row: Row, listed: ListedProject) -> str:
@@ -118,6 +118,8 @@ def _stored_project(matter: Matter) -> ListedProject:
 
 def _is_same_project(known: ListedProject, listed: ListedProject, year: int) -> bool:
     """Return whether a row of that year surely means the known project of the same unit and name."""
+    if known.matter is not None and known.starts_on.year < year:
+        return False
     if known.starts_on.year == year or (known.starts_on, known.ends_on) == (listed.starts_on, listed.ends_on):
         return True
     is_of_later_year = known.starts_on.year < year <= listed.ends_on.year
@@ -129,12 +131,15 @@ def _question(row: Row, known: ListedProject) -> str:
     return f"{known.unit.short_name}已有“{known.name}”（{known.label}）。第{row.number}行是接着办，还是新项目？"
 
 
-def _continuation_outcome(row: Row, known: ListedProject) -> RowOutcome | None:
+def _continuation_outcome(row: Row, known: ListedProject, year: int) -> RowOutcome | None:
     """Ask whether the row continues a project of an earlier year, or follow the answer. None means a new project."""
     question = _question(row, known)
     answer = row.answers.get(question)
     if answer == _IS_NEW:
         return None
     if answer == _CONTINUES:
-        return RowOutcome(Action.SAME, row.title, row, reason=f"接着办原来的（{known.label}），时限和资金仍按原计划。")
+        effect = "时限和资金仍按原计划。"
+        if known.has_ended_before(year):
+            effect = f"它已经结束，不列在{year}年的清单上。还要办的，请打开它，重新办理或者调整计划。"
+        return RowOutcome(Action.SAME, row.title, row, reason=f"接着办原来的（{known.label}），{effect}")
     return conflict(row, "往年有同名的项目，请说明是接着办，还是新项目。", {question: [_CONTINUES, _IS_NEW]})
