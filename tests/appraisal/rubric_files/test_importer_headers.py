@@ -84,7 +84,7 @@ GRADED = "有坡道 10 符合得10分，部分符合得5分，不符合不得分
 PLAIN = "有门牌 5 每缺一处扣1分"
 
 
-@pytest.mark.parametrize("header", ["评估项目", "板块"])
+@pytest.mark.parametrize("header", ["评估项目", "板块", "_"])
 @pytest.mark.parametrize(
     "rows",
     [
@@ -105,7 +105,8 @@ def test_unknown_first_header_is_asked_about_once(header, rows):
 
 
 @pytest.mark.parametrize(
-    ("header", "first", "second"), [("责任部门", "党建办", "党建办"), ("条目", "一", "二"), ("提示", "_", "新增")]
+    ("header", "first", "second"),
+    [("责任部门", "党建办", "党建办"), ("_", "一", "二"), ("条目", "一", "二"), ("提示", "_", "新增")],
 )
 def test_harmless_unknown_first_column_is_not_asked_about(header, first, second):
     content = book(f"{header} 内容 分值 评分标准|{first} {GRADED}|{second} {PLAIN}|合计 _ 15")
