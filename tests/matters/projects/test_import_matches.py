@@ -48,6 +48,19 @@ def test_namesake_of_a_later_year_is_asked_about(answer, count):
     assert Action.NEW not in actions(take_in(rows, 2027))
 
 
+def test_same_list_is_not_asked_about_its_own_projects_of_an_earlier_start():
+    rows = "步道 樵东村 2025年3月至2027年6月|路灯 樵东村 11月至3月|饭堂 樵东村 2025年12月 已完成"
+    confirmed(take_in(rows))
+    assert count_groups(take_in(rows)) == {"uncompared": 3}
+    assert count_groups(take_in("步道 樵东村 2027年3月至9月")) == {"asked": 1}, "a row of a later year"
+    rows = "步道 樵东村 2026年12月至2027年9月"
+    batch = take_in(rows, 2027)
+    (question,) = batch.questions
+    read_with_answers(batch, {}, {question: "是新项目，导入"}, at=now())
+    confirmed(read_now(batch))
+    assert count_groups(take_in(rows, 2027)) == {"uncompared": 1}
+
+
 def test_year_of_a_row_decides_whether_it_is_known():
     confirmed(take_in("饭堂 樵东村 2026年6月 已完成|步道 樵东村 2026年3月至2027年6月|路灯 樵东村 2027年3月至9月"))
     for row, year, group in [

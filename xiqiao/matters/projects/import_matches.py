@@ -10,6 +10,7 @@ from sqlalchemy import select
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five
 from xiqiao.imports.importers import Action, RowOutcome, conflict
+from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.tables.rows import Row
 from xiqiao.matters.models import Matter, MatterState, Track
 from xiqiao.matters.projects.rules import ProjectSnapshot, sheet_now
@@ -35,6 +36,8 @@ class ListedProject:
     label: str
     #: None for a row.
     matter: Matter | None = None
+    #: Year of the list from which a stored project was imported. It may have started before that year.
+    list_year: int | None = None
 
     @property
     def is_unplanned(self) -> bool:
@@ -57,9 +60,10 @@ class KnownProjects:
         titles = db.session.execute(select(Matter.id, Matter.title).where(Matter.track == Track.PROJECT))
         ids = [matter_id for matter_id, title in titles if normalised_name(title) in wanted_names]
         matters = select(Matter).where(Matter.id.in_(ids)).options(*WHOLE).order_by(Matter.id)
+        list_years = _list_years()
         for matter in db.session.scalars(matters).unique():
             if matter.responsible or matter.state is not MatterState.DROPPED:  # a rejected candidate may come again
-                self.add(_stored_project(matter))
+                self.add(_stored_project(matter, list_years.get(matter.id)))
 
     def add(self, project: ListedProject) -> None:
         self._namesakes(project).insert(0, project)
@@ -100,7 +104,17 @@ class KnownProjects:
         )
 
 
-def _stored_project(matter: Matter) -> ListedProject:
+def _list_years() -> dict[int, int]:
+    """Return the year of the list that each imported project came from, by the project's id."""
+    rows = (
+        select(StagedRow.trace, Batch.day)
+        .join_from(StagedRow, Batch)
+        .where(Batch.kind == "projects", Batch.state == BatchState.CONFIRMED)
+    )
+    return {trace["id"]: day.year for trace, day in db.session.execute(rows) if trace}
+
+
+def _stored_project(matter: Matter, list_year: int | None) -> ListedProject:
     sheet = sheet_now(matter)
     starts_on = sheet.starts_on or matter.begun_on
     state = f"{starts_on.year}年起，{matter.state.label}"
@@ -113,13 +127,14 @@ def _stored_project(matter: Matter) -> ListedProject:
         ends_on=sheet.ends_on or starts_on,
         label=f"编号 {matter.code}，{state}",
         matter=matter,
+        list_year=list_year,
     )
 
 
 def _is_same_project(known: ListedProject, listed: ListedProject, year: int) -> bool:
     """Return whether a row of that year surely means the known project of the same unit and name."""
     if known.matter is not None and known.starts_on.year < year:
-        return False
+        return known.list_year == year
     if known.starts_on.year == year or (known.starts_on, known.ends_on) == (listed.starts_on, listed.ends_on):
         return True
     is_of_later_year = known.starts_on.year < year <= listed.ends_on.year
