@@ -106,8 +106,17 @@ def test_unknown_first_header_is_asked_about_once(header, rows):
 
 @pytest.mark.parametrize(
     ("header", "first", "second"),
-    [("责任部门", "党建办", "党建办"), ("_", "一", "二"), ("条目", "一", "二"), ("提示", "_", "新增")],
+    [("责任部门", "党建办", "党建办"), ("_", "一", "二"), ("_", "1", "_"), ("条目", "一", "二"), ("提示", "_", "新增")],
 )
 def test_harmless_unknown_first_column_is_not_asked_about(header, first, second):
     content = book(f"{header} 内容 分值 评分标准|{first} {GRADED}|{second} {PLAIN}|合计 _ 15")
     assert [line.title for line in read_rubric(content, "表.xlsx", {}).lines] == ["有坡道", "有门牌"]
+
+
+@pytest.mark.parametrize(("header", "cell"), [("序号", "1"), ("_", "_")], ids=["numbers", "margin"])
+def test_empty_header_of_the_groups_is_asked_about_in_the_second_column(header, cell):
+    rows = f"内容 分值 评分标准|{cell} 场地（35分） {GRADED}|_ 加分项 获得表彰 3 每次加1分"
+    with pytest.raises(UnknownColumns) as asked:
+        read_rubric(book(f"{header} _ {rows}"), "表.xlsx", {})
+    draft = read_sheets(asked.value.sheets, "表.xlsx", {}, answers={"B列": "heading"})
+    assert [line.kind.value for line in draft.lines] == ["tier", "bonus"]
