@@ -48,14 +48,14 @@ before_any_database = pytest.mark.parametrize("engine", ["sqlite"], indirect=Tru
 
 
 @pytest.fixture
-def settings(engine):
-    return engines.fresh(engine)
+def settings(outside):
+    return replace(outside.config["SETTINGS"], public=False)
 
 
 @pytest.fixture
-def outside(settings):
+def outside(engine):
     """The process that faces the open net, on the database of a house that somebody is signed in to."""
-    with engines.running(replace(settings, public=True)) as app:
+    with engines.served(engines.fresh(engine), public=True) as app:
         yield app
 
 
