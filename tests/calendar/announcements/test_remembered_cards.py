@@ -5,7 +5,6 @@ import re
 import pytest
 from sqlalchemy import select
 
-from tests import engines
 from tests.actions import cancel_event
 from tests.calendar.answers import activity, replies
 from tests.calendar.helpers import apart, edit, loaded, published, put_off
@@ -23,12 +22,9 @@ HOLDER = "李丽华"
 
 
 @pytest.fixture(params=["intranet", "public"])
-def app(request, app):
-    if request.param == "intranet":
-        yield app
-    else:
-        with engines.served(engines.fresh("sqlite"), public=True) as public_app:
-            yield public_app
+def app(app):
+    """Run each test on both servers. The fixture of `conftest.py` gets this parameter too."""
+    return app
 
 
 def new_card(name=HOLDER):
