@@ -159,6 +159,17 @@ def test_pages_chosen_one_by_one_all_begin_the_record(walker, house):
     feng.sees("子.heic：")
 
 
+def test_pages_that_are_too_large_are_named_and_do_not_block_the_next_choice(walker, house):
+    house.app.config["MAX_CONTENT_LENGTH"] = 30_000
+    feng = walker("feng").open("/meetings/new")
+    choose(feng, "#file", {"name": "扫描.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.4".ljust(30_000)})
+    choose(feng, "#file", PAGES[0])
+    feng.sees(f"扫描.pdf、{NAMES[0]}。请")
+    for page in PAGES[:2]:
+        choose(feng, "#file", page)
+    expect(feng.page.locator("[name=page]:checked + label")).to_have_text(NAMES[:2])
+
+
 def test_enter_in_a_caption_takes_its_turn_after_an_upload(walker, house):
     """The second caption is the value with which the field was drawn."""
     feng = opened(walker, house, places.photographs)
