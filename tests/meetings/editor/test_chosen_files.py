@@ -95,6 +95,11 @@ def test_several_word_files_are_refused(visitor):
     assert (feng.page.status, "一个 Word 文件记一次会议" in feng.page, feng.value("text")) == (422, True, "已写的")
 
 
+def test_photograph_beside_several_word_files_is_kept(visitor):
+    feng = begun(visitor, "", file=[(BytesIO(photograph()), "首页.jpg"), *word("五月的会"), *word("六月的会")])
+    assert ("请一次选一个" in feng.page, "首页.jpg" in feng.page, feng.value("text")) == (True, True, "")
+
+
 def test_second_word_file_replaces_the_text_of_the_first_but_keeps_typed_text(visitor, in_db):
     feng = Clerk(visitor("feng"), "/meetings/new").tick("支委会")
     feng.press("读取原文", text="写在前面", file=word("时间：2026年5月8日\n修路", photograph("red")))

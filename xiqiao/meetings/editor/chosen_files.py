@@ -44,7 +44,8 @@ def read_chosen_files(uploads: Sequence[FileStorage]) -> ChosenFiles:
     files = inspect_uploads(uploads, limit=MOST_FILES)
     word_count = sum(file.inspected.mime == DOCX for file in files if file.inspected)
     if word_count > 1:
-        raise RuleBroken(f"一个 Word 文件记一次会议，现在选了 {word_count} 个，都没有收。请一次选一个。", "file")
+        chosen.refusals.append(f"一个 Word 文件记一次会议，现在选了 {word_count} 个，都没有收。请一次选一个。")
+        files = [file for file in files if not file.inspected or file.inspected.mime != DOCX]
     for file in files:
         try:
             _add_file(chosen, file)
