@@ -139,7 +139,8 @@ def test_failed_file_is_named_and_does_not_block_the_next(walker, house):
     feng = opened(walker, house, places.attachments)
     feng.forgiven = ("500", "ERR_FAILED")
     feng.page.evaluate("() => { xiqiao.longer = () => 0; }")
-    feng.page.route("**/files", lambda route: route.fulfill(status=500, headers={"X-Xiqiao": "1"}), times=3)
+    faults = [{"status": 500, "headers": {"X-Xiqiao": "1"}}] * 3  # a route that expires would race with the next upload
+    feng.page.route("**/files", lambda route: route.fulfill(**faults.pop()) if faults else route.continue_())
     choose(feng, "#file", *PAGES[:2])
     feng.sees("已添加 1 个")
     feng.sees(f"{NAMES[0]}：传了几次都没有传上去")
@@ -157,6 +158,17 @@ def test_pages_chosen_one_by_one_all_begin_the_record(walker, house):
     choose(feng, "#file", HEICS[0], PAGES[1])
     expect(feng.page.locator("[name=page]:checked + label")).to_have_text(NAMES[:2])
     feng.sees("子.heic：")
+
+
+def test_pages_that_are_too_large_are_named_and_do_not_block_the_next_choice(walker, house):
+    house.app.config["MAX_CONTENT_LENGTH"] = 30_000
+    feng = walker("feng").open("/meetings/new")
+    choose(feng, "#file", {"name": "扫描.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.4".ljust(30_000)})
+    choose(feng, "#file", PAGES[0])
+    feng.sees(f"扫描.pdf、{NAMES[0]}。请")
+    for page in PAGES[:2]:
+        choose(feng, "#file", page)
+    expect(feng.page.locator("[name=page]:checked + label")).to_have_text(NAMES[:2])
 
 
 def test_enter_in_a_caption_takes_its_turn_after_an_upload(walker, house):
