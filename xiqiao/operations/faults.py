@@ -43,7 +43,7 @@ def cause_of(error: Exception) -> str:
     if isinstance(error, Busy):
         return "别的程序一直在写数据库，请稍后再试"
     if isinstance(error, DBAPIError) and is_full(settings().instance):
-        return f"{settings().instance} 所在的磁盘已满，请先清理"
+        return f"{settings().instance} 所在的磁盘已满，请先清理，但备份要留着"
     return str(error.orig if isinstance(error, DBAPIError) else error)
 
 
