@@ -43,7 +43,7 @@ def demonstration():
         stop_clock(patch, datetime(2026, 6, 17, 2, 0, tzinfo=UTC))
         patch.setattr(secrets, "SystemRandom", lambda: Random(0))  # letters of judges
         patch.setattr(data_sources, "_sources", {})  # without those of other tests
-        with engines.served(engines.migrated()) as app:
+        with engines.running(engines.migrated()) as app:  # a new application registers the sources again
             with app.app_context():
                 install(clock.now(), size=0)
                 db.engine.dispose()

@@ -135,7 +135,8 @@ def test_subdistrict_is_set_up_end_to_end_and_no_page_mentions_xiqiao(app, slips
     clerk.follow("填写启用日期")
     clerk.press()
     open_steps = re.findall(r"还差 \d+</span>\s*<h2>(.+?)<", clerk.page.html)
-    assert open_steps == ["党支部的文书或书记有账号", "账号已激活"], "the rest is for the administrators"
+    assert open_steps[0] == "应设支委会的支部登记了支委", "the list named only the secretaries"
+    assert open_steps[1:] == ["党支部的文书或书记有账号", "账号已激活"], "the rest is for the administrators"
     clerk.plan("主题党日", working_day(app, 7))
     clerk.plan("支部党员大会", working_day(app, 14))
     clerk.follow("组织")

@@ -51,6 +51,7 @@ def _launched(folder: str) -> Iterator[str]:
             yield next(line for line in launcher.stdout if "Demonstration ready" in line).split()[-1]
         finally:
             launcher.terminate()
+            launcher.communicate()  # waits for its child processes too
 
 
 @contextmanager

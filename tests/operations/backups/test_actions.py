@@ -165,7 +165,9 @@ def test_failed_backup_leaves_no_files_behind(run, attachment, settings, monkeyp
 
 
 def test_only_the_newest_thirty_backups_are_kept(app, backup, settings, monkeypatch):
-    monkeypatch.setattr(backups, "dump", lambda part: dict.fromkeys(("counts", "head", "revision"), "x"))
+    monkeypatch.setattr(
+        backups, "dump", lambda part: {key: backup.manifest[key] for key in ("counts", "head", "revision")}
+    )
     with app.app_context():
         for day in range(1, 30):
             shutil.copytree(backup.folder, settings.backups / f"2020-01-{day:02}-020000", copy_function=os.link)
