@@ -97,11 +97,11 @@ class Clerk(Visitor):
         if self.page.location:
             self.arrive(self.page.location)
 
-    def import_list(self, kind, content):
+    def import_list(self, kind, content, heading="都读好了"):
         assert self.address == f"/imports/{kind}/new"
         self.clicks += 2
         self.arrive(uploaded(self, content, kind))
-        assert "都读好了" in self.page or "个可以导入" in self.page, self.page
+        assert heading in self.page, self.page
         self.press("/confirm")
 
     def plan(self, kind, day):
@@ -127,7 +127,7 @@ def test_subdistrict_is_set_up_end_to_end_and_no_page_mentions_xiqiao(app, slips
     assert "街道里其他角色" in clerk.open("/accounts")
     clerk.follow("导入名单")
     clerk.follow("单位和党小组")
-    clerk.import_list("units", UNITS)
+    clerk.import_list("units", UNITS, "个可以导入")  # the row of the town itself is skipped
     clerk.follow("导入党员")
     clerk.import_list("members", MEMBERS)
     clerk.follow("导入职务")
