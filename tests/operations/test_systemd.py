@@ -81,6 +81,14 @@ def test_first_installation_prints_activation_codes_and_starts_the_service(calls
     assert f"sh {bundle}/install.sh" in (tmp_path / "data/config.toml").read_text("utf-8")
 
 
+def test_only_an_installation_over_existing_data_makes_a_backup(calls, tmp_path):
+    systemd.install(upgrade=True)
+    assert not [*tmp_path.glob("data/backups/2*")]
+    systemd.install(upgrade=True)
+    (backup,) = tmp_path.glob("data/backups/2*")
+    assert f"已备份并核验：{backup.name}" in (tmp_path / "printed").read_text("utf-8")
+
+
 def test_install_with_upgrade_migrates_the_data_of_an_earlier_release(calls, tmp_path):
     with tarfile.open(Path(__file__).with_name("releases") / "172c2cd4.tar.xz") as archive:
         (tmp_path / "data/xiqiao.sqlite3").write_bytes(archive.extractfile("xiqiao.sqlite3").read())

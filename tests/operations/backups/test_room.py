@@ -72,6 +72,15 @@ def test_oldest_backups_are_removed_when_the_disk_is_full_and_doctor_warns(conte
         drill(backup)
 
 
+def test_upgrade_without_a_migration_goes_on_and_removes_no_backup_when_the_disk_is_full(run, in_db, disk):
+    former_names = in_db(lambda: made(5))
+    disk.fill()
+    code, output = run("upgrade")
+    assert (code, in_db(names)) == (0, former_names)
+    for part in ("磁盘空间不够", f"此前最新的备份是 {former_names[-1]}。", "检索已重建"):
+        assert part in output
+
+
 def test_desk_warns_when_too_few_backups_are_kept(in_db, disk, visitor):
     in_db(lambda: made(5))
     assert "备份留得不够" not in visitor("axi").open("/")

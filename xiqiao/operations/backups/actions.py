@@ -68,10 +68,10 @@ def backup_folders() -> list[Path]:
     return sorted((folder for folder in folders if folder.name != "lost+found"), reverse=True)
 
 
-def create_backup() -> Backup:
+def create_backup(*, keeps_others: bool = False) -> Backup:
     """Make a backup, log it, commit, and remove the oldest ones beyond BACKUPS_KEPT.
 
-    Raises BackupFault if it cannot be made or logged.
+    With `keeps_others` none is removed, not even to make room. Raises BackupFault if it cannot be made or logged.
     """
     root = settings().backups
     if why_not := folder_fault():
@@ -79,7 +79,7 @@ def create_backup() -> Backup:
     with as_backup_fault("备份"):
         root.mkdir(mode=0o700, parents=True, exist_ok=True)
         with copying(root, delete_leftovers):
-            backup = _copy_everything(root)
+            backup = _copy_everything(root, keeps_others=keeps_others)
         note_other_disk()
     try:
         if why_not_served() is None:  # before an upgrade the log may have another schema
@@ -88,15 +88,20 @@ def create_backup() -> Backup:
     except FAULTS as error:
         db.session.rollback()
         raise BackupFault(f"已备份到 {backup.folder}，但没能记入日志：{cause_of(error)}。") from error
+    if keeps_others:
+        return backup
     for old_backup in list_backups(reread=True)[BACKUPS_KEPT:]:
         if old_backup.name != backup.name:  # a clock set back makes the new one look old
             remove_backup(old_backup.folder)
     return backup
 
 
-def _copy_everything(root: Path) -> Backup:
+def _copy_everything(root: Path, *, keeps_others: bool) -> Backup:
     sources = find_sources(wanted_digests(), list_backups())
-    has_made_room = make_room(sources)  # first, since a full disk does not even take a folder
+    # Room comes first, since a full disk does not even take a folder.
+    if keeps_others:
+        refuse_without_room(root, octets_needed(sources), "备份")
+    has_made_room = not keeps_others and make_room(sources)
     claim_folder()
     with gone_afterwards(Path(tempfile.mkdtemp(prefix=PART, dir=root))) as part:
         return write_backup(part, sources, has_made_room=has_made_room)
