@@ -118,6 +118,18 @@ def test_files_chosen_during_an_upload_are_stored_or_named(walker, house, place,
     assert house.ask(UPLOADED) == NAMES
 
 
+def test_form_that_leaves_the_page_is_held_back_during_an_upload(walker, house):
+    feng = opened(walker, house, places.open_tasks)
+    with house.late("/photographs") as is_stored:
+        choose(feng, "#photo", PAGES[0])
+        assert is_stored.wait(20)
+        tap(feng, ".followed li button")
+        feng.sees("照片还在上传")
+    feng.sees("已添加 1 张")
+    comes_to_rest(feng)
+    expect(feng.page.locator(".followed li button")).to_have_count(2)
+
+
 def test_chooser_stays_shut_during_a_press_and_an_open_one_outlasts_its_field(walker, house):
     feng = opened(walker, house, places.questions)
     choosers = []

@@ -25,6 +25,7 @@ from xiqiao.core.db import db
 from xiqiao.jobs import outbox, worker
 from xiqiao.jobs.models import Job, JobState, Outbox
 from xiqiao.jobs.outbox import after_quiet, send_next_message
+from xiqiao.resources.models import Place
 
 
 class Clock:
@@ -285,6 +286,14 @@ def test_digest_names_only_the_present_place_after_several_changes(group):
     text = digest.digest_text(soon(1), now())
     assert re.findall("樵山文化中心|陈伯家|李婶家|村史馆", text) == ["村史馆"]
     assert "李婶家 → 村史馆" in last_correction(loaded(key), now()).sentence
+
+
+def test_digest_does_not_name_a_former_listed_place(group):
+    former, present = db.session.scalars(select(Place).order_by(Place.id).limit(2))
+    event = published("西樵镇", place=former)
+    edit(event, place=present)
+    assert former.name in last_correction(event, now()).sentence
+    assert re.findall(f"{former.name}|{present.name}", digest_text(soon(1), now())) == [present.name]
 
 
 def test_digest_does_not_call_a_new_online_link_a_new_place(group):
