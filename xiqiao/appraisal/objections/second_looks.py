@@ -23,10 +23,23 @@ LONGEST_RETURN_REASON = 200
 
 def is_for_second_look(objection: Objection) -> bool:
     """Return whether judges have to review the disputed mark. Shared marks are corrected by the office instead."""
+    return objection.recount_since is not None and _may_go_to_judges(objection)
+
+
+def _may_go_to_judges(objection: Objection) -> bool:
     indicator = objection.marked_indicator
-    if indicator is None or objection.recount_since is None or not objection.round.switches.corrects:
+    if indicator is None or not objection.round.switches.corrects:
         return False
     return is_for_judges(indicator, shared_marks(objection.station_id))
+
+
+def answer_readers_text(objection: Objection) -> str:
+    """Say that `return_sheets` shows the answer to the judges; "" if no answer would return their sheets."""
+    if not _may_go_to_judges(objection):
+        return ""
+    if objection.recount_since and returned_sheets(objection):
+        return "已经退回的评分表上，评委看到的仍是原来的答复；不写异议人的姓名"
+    return "请评委重看的，评委看得到答复；不写异议人的姓名"
 
 
 def sheets_to_return(objection: Objection) -> Sequence[ScoreSheet]:

@@ -20,6 +20,7 @@ from xiqiao.appraisal.objections.actions import (
 )
 from xiqiao.appraisal.objections.queries import objections_of, upheld_objections_of
 from xiqiao.appraisal.objections.second_looks import (
+    answer_readers_text,
     former_judges_text,
     is_for_second_look,
     return_sheets,
@@ -34,7 +35,16 @@ from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
-from xiqiao.core.fields import ChosenField, DayField, choices, contact_field, none_if_empty, not_blank, text_field
+from xiqiao.core.fields import (
+    ChosenField,
+    DayField,
+    ReadBy,
+    choices,
+    contact_field,
+    none_if_empty,
+    not_blank,
+    text_field,
+)
 from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
@@ -202,6 +212,7 @@ def edit_facts(round_id: int, objection_id: int) -> Response:
 def edit_answer(round_id: int, objection_id: int) -> Response:
     objection = editable_objection(round_id, objection_id)
     form = ObjectionAnswerForm.drawn(objection)
+    form.reply.description = ReadBy(answer_readers_text(objection))
 
     def save_correction() -> None:
         correct_answer(
