@@ -10,16 +10,19 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
+from xiqiao.core.storage.cache import cached
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.members.facts import FactKind, is_in_force, valid_facts
 from xiqiao.members.models import Fact, Member
 from xiqiao.members.register.dated_conditions import is_in_force_on, is_in_party
+from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
 
 #: Names of the figures for facts that happen once.
 MILESTONES = {FactKind.JOINED: "admitted", FactKind.CONFIRMED: "confirmed"}
 
 
+@cached(Unit, Member, Fact)
 def member_figures(path: str, since: date, until: date) -> Counter[tuple[int | None, str]]:
     """Count by unit id and name of the figure, for the units at or below `path`. Other units may occur too."""
     members = (
