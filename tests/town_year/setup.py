@@ -11,7 +11,7 @@ def preview(person, name, content):
     person.click("预览")
 
 
-def enter_town(town):
+def enter_town(town, elected_on="2024-6-1"):
     office = town.signed_in("dangjian")
     office.click("填写名称")
     office.fill("名称", "青石街道")
@@ -25,7 +25,7 @@ def enter_town(town):
     assert "导入了 15 人" in office.text
 
     office.click("导入职务", "从这份名册读取")
-    office.fill("任职日期", "2024-6-1")
+    office.fill("任职日期", elected_on)
     office.click("好了", "导入")
 
     office.click("更多", "建档进度", "填写启用日期", "保存")

@@ -18,8 +18,9 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance.event_links import listed_events
 from xiqiao.meetings.attendance.models import Attendance, Presence
 from xiqiao.meetings.models import Meeting
-from xiqiao.members.models import Member, Post
-from xiqiao.members.posts.holders import committee_of
+from xiqiao.members.models import COMMITTEE, Member, Post
+from xiqiao.members.posts.holders import committee_of, posts_held, posts_to_come
+from xiqiao.members.register.first_members import late_roster_start
 from xiqiao.members.register.queries import groups_of
 from xiqiao.members.register.roll_queries import distinguish_namesakes, roll
 from xiqiao.members.rolls import RollLine, RollStanding
@@ -55,10 +56,29 @@ def call_roll(unit: Unit, kinds: Collection[Kind], on: date, *, left_out_ids: Co
     """
     lines = [line for line in _roll_lines(unit, kinds, on, left_out_ids) if line.standing is not RollStanding.GONE]
     if not lines:
-        raise RuleBroken(f"{unit.short_name}{day(on)}没有在册的人员，请先登记党员（支委会先登记职务）。")
+        raise RuleBroken(f"{unit.short_name}{day(on)}没有在册的人员{_empty_roll_advice(unit, kinds, on)}")
     if len(lines) > LONGEST_ROLL:
         raise RuleBroken(f"{unit.short_name}在册 {len(lines)} 人，请由各支部分别记录。")
     return distinguish_namesakes(lines)
+
+
+def _empty_roll_advice(unit: Unit, kinds: Collection[Kind], on: date) -> str:
+    """Return the rest of the refusal of an empty roll. It names 名册日期 and 任职日期 where they are the cause."""
+    is_committee = invited_circle(kinds) is Whose.COMMITTEE
+    holder_ids = [post.member_id for post in posts_held(unit.id, on) if post.kind in COMMITTEE] if is_committee else []
+    advice = ""
+    if start := late_roster_start(unit, on, holder_ids or None):
+        advice = f"名册里的人从{day(start)}起才在支部，请党建办把“名册日期”改到开会那天或更早，再导入一次名册。"
+    if is_committee and not holder_ids:
+        later_posts = [post for post in posts_to_come(unit.id, on) if post.kind in COMMITTEE]
+        if later_posts and on >= (unit.founded_on or date.min):
+            advice += (
+                f"委员的“任职日期”最早是{day(later_posts[0].since)}。写晚了的，请在单位页面点“登记任职”，"
+                "在“登记免职”下面逐条打开，点“撤销这条任职”，再按实际的日期登记。"
+            )
+        elif advice:
+            advice += "支委会还要先登记职务。"
+    return f"。{advice}" if advice else "，请先登记党员（支委会先登记职务）。"
 
 
 def expected_by_roll(unit: Unit, kinds: Collection[Kind], on: date) -> int:

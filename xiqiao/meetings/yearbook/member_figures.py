@@ -5,13 +5,15 @@ from collections.abc import Collection, Iterator, Sequence
 from datetime import date, timedelta
 from itertools import zip_longest
 
-from sqlalchemy import case, func, or_, select
-from sqlalchemy.orm import joinedload
+from sqlalchemy import case, exists, func, or_, select
+from sqlalchemy.orm import aliased, joinedload
 
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
+from xiqiao.core.storage.aliases import shared_alias
 from xiqiao.core.storage.cache import cached
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.imports.models import Batch, BatchState
 from xiqiao.members.facts import FactKind, is_in_force, valid_facts
 from xiqiao.members.models import Fact, Member
 from xiqiao.members.register.dated_conditions import is_in_force_on, is_in_party
@@ -20,9 +22,10 @@ from xiqiao.organisation.queries import ids_inside
 
 #: Names of the figures for facts that happen once.
 MILESTONES = {FactKind.JOINED: "admitted", FactKind.CONFIRMED: "confirmed"}
+_replaced = shared_alias(aliased(Fact))
 
 
-@cached(Unit, Member, Fact)
+@cached(Unit, Member, Fact, Batch)
 def member_figures(path: str, since: date, until: date) -> Counter[tuple[int | None, str]]:
     """Count by unit id and name of the figure, for the units at or below `path`. Other units may occur too."""
     members = (
@@ -40,10 +43,18 @@ def member_figures(path: str, since: date, until: date) -> Counter[tuple[int | N
 
 
 def _first_days(path: str) -> set[tuple[int | None, date]]:
-    """Return the days on which each branch's register begins: by its earliest entry, and by its first imported list."""
+    """Return the days on which each branch's register begins.
+
+    These are the days of its earliest entry and of its first imported list, and both days of a start that a later
+    import moved back. Imports that were rolled back do not count.
+    """
+    is_rolled_back = exists().where(Batch.id == Fact.batch_id, Batch.state == BatchState.ROLLED_BACK)
+    is_entry = Fact.unit_id.in_(ids_inside([path])) & (Fact.kind == FactKind.AFFILIATION) & ~is_rolled_back
     imported_since = case((Fact.batch_id.is_not(None), Fact.since))
-    query = select(Fact.unit_id, func.min(Fact.since), func.min(imported_since)).group_by(Fact.unit_id)
-    query = query.where(Fact.unit_id.in_(ids_inside([path])), Fact.kind == FactKind.AFFILIATION)
+    earliest = select(Fact.unit_id, func.min(Fact.since), func.min(imported_since)).group_by(Fact.unit_id)
+    moved = select(Fact.unit_id, Fact.since, _replaced.since).join(_replaced, _replaced.id == Fact.replaces_id)
+    moved = moved.where(Fact.batch_id.is_not(None), Fact.since < _replaced.since)
+    query = earliest.where(is_entry).union(moved.where(is_entry))
     return {(unit_id, day) for unit_id, *days in db.session.execute(query) for day in days}
 
 

@@ -1,0 +1,80 @@
+"""A 街道 that begins on 5 January enters last year's minutes and submits that year's 手册, by the manuals alone."""
+
+from datetime import datetime
+
+import pytest
+
+from tests.days import stop_clock
+from tests.town_year import material, meetings, operations, setup
+from tests.town_year.material import CLERK, FIRST_NAMES, HEAD, SECRETARY
+from tests.town_year.town import YEAR, Town
+from xiqiao.core.clock import SHANGHAI
+
+pytestmark = pytest.mark.slow
+
+POSTS = {SECRETARY: "书记", CLERK: "组织委员", "邹海涛": "宣传委员"}
+COMMITTEE = meetings.Meeting("支委会", "2026-03-02", [*POSTS], [])
+COMMITTEE_MINUTES = f"支委会记录\n时间：2026年3月2日9:00\n{HEAD}\n商量了三月的学习安排。"
+
+
+@pytest.fixture
+def town(tmp_path, monkeypatch):
+    stop_clock(monkeypatch, datetime(YEAR + 1, 1, 5, 9, tzinfo=SHANGHAI))
+    town = Town(tmp_path, monkeypatch)
+    yield town
+    town.stop()
+
+
+def refusal_of(town, meeting, minutes):
+    """Return the page that refuses to begin this record."""
+    with pytest.raises(AssertionError, match="没有在册的人员") as refusal:
+        meetings.begin_record(town, meeting, minutes, "")
+    return str(refusal.value)
+
+
+def open_posts(office):
+    office.click("组织")
+    office.click_name("第一党支部")
+    office.click("登记任职")
+
+
+def test_town_that_begins_in_january_submits_last_years_yearbook(town):
+    operations.install(town)
+    setup.enter_town(town, elected_on="2027-1-1")
+    setup.open_accounts(town)
+    assert "名册日期" in refusal_of(town, meetings.LECTURE, material.LECTURE_MINUTES)
+
+    office = town.signed_in("dangjian")
+    office.click("更多", "导入名单", "党员")
+    office.fill("名册日期", "2026-1-1")
+    setup.preview(office, "党员花名册.xlsx", material.roster())
+    assert "15 人，在支部的起始日期从2027年1月1日提前到2026年1月1日" in office.text
+    office.click("导入")
+    meetings.record_lecture_late(town)
+
+    refusal = refusal_of(town, COMMITTEE, COMMITTEE_MINUTES)
+    assert ("任职日期" in refusal, "名册日期" in refusal) == (True, False)
+    for name, post in POSTS.items():
+        open_posts(office)
+        office.click_name(name)
+        office.click("撤销这条任职")
+        open_posts(office)
+        office.select("党员", name)
+        office.select("职务", post)
+        office.fill("任职日期", "2024-6-1")
+        office.fill("依据", "批复")
+        office.click_name("登记")
+    clerk = meetings.begin_record(town, COMMITTEE, COMMITTEE_MINUTES, "3月2日")
+    clerk.click_name("0 人")
+    clerk.click("都没有", "提交主持人确认")
+    town.signed_in(SECRETARY).click("请确认会议记录", "确认定稿")
+
+    clerk.click("会议", "工作手册")
+    for words in ("三会一课 2 次", f"党员 {len(FIRST_NAMES)} 人", "转入 0 人次"):
+        assert words in clerk.text
+    clerk.click_name("报送")
+    assert "已报送2026年支部工作手册" in clerk.text
+    clerk.click("打印手册")
+    assert all(name in clerk.text for name in FIRST_NAMES)
+    for meeting in (COMMITTEE, meetings.LECTURE):
+        assert clerk.row(meeting.day).split()[-3:] == [*map(str, meeting.counts), SECRETARY]
