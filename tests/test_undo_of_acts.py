@@ -12,6 +12,7 @@ from tests.meetings.helpers import committed, started, task_given
 from tests.meetings.ready import finalised, made_ready, ready, with_pages
 from tests.members.helpers import BRANCH, GROUP, HEBO
 from tests.members.people import appoint, transfer
+from tests.organisation.helpers import remove_halls
 from tests.undo import assert_undo_restores
 from xiqiao.calendar.models import Change
 from xiqiao.calendar.queries import changes_of
@@ -190,6 +191,7 @@ def test_transfer_can_be_undone_although_the_member_had_a_post_elsewhere(lin, in
 
 @pytest.mark.both_engines
 def test_merger_can_be_undone_although_a_transferred_member_had_kept_a_post(lin, in_db):
+    in_db(remove_halls)
     path = f"/units/{in_db(transferred_with_post)[1]}/end"
     assert_undo_restores(
         "organisation.mergers.end_unit_with_undo",

@@ -1,5 +1,7 @@
 """Helpers that found, change, move and end units with one line each."""
 
+from sqlalchemy import update
+
 from tests.cast import account, unit
 from tests.members.people import enrol
 from xiqiao.core.clock import now, today
@@ -8,6 +10,8 @@ from xiqiao.organisation.actions import create_unit, edit_unit, move_unit
 from xiqiao.organisation.mergers import end_unit_with_undo
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.terms import begin_term
+from xiqiao.resources.halls import HALL_KINDS
+from xiqiao.resources.models import Place, PlaceKind
 
 BASIS = "西樵委〔2026〕12号"
 
@@ -32,6 +36,12 @@ def end(place, into=None, on=None):
     """Dissolve the unit, or merge it into another."""
     end_unit_with_undo(place, into, on=on or today(), basis=BASIS, by=account("lin"), at=now())
     db.session.flush()
+
+
+def remove_halls():
+    """Turn all stations into other places, so that the undo of a merger leaves no announcement of a place behind."""
+    other_kind = next(kind for kind in PlaceKind if kind not in HALL_KINDS)
+    db.session.execute(update(Place).where(Place.kind.in_(HALL_KINDS)).values(kind=other_kind))
 
 
 def elect(place, began_on, due_on=None):

@@ -13,7 +13,7 @@ from tests.helpers import cases
 from tests.log import log_entries, logged
 from tests.meetings.helpers import task_given
 from tests.members.people import assert_refused, enter, transfer
-from tests.organisation.helpers import BASIS, branch, change, elect, end, group_of, member_of, move
+from tests.organisation.helpers import BASIS, branch, change, elect, end, group_of, member_of, move, remove_halls
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.calendar.events.actions import cancel_event, restore_event
 from xiqiao.calendar.models import Event
@@ -33,7 +33,7 @@ MERGERS = """
 樵东村 | 东一 | 不能并入自己
 东一 | 东一 | 不能并入自己
 东一 | 樵西村 | 只能并入同为党支部
-樵东村 | 樵园社区 | 只能并入同为党总支
+樵东村 | 西一 | 只能并入设党总支、党委的村（社区）
 东一 | 樵园花园 | 只能并入同为
 西一小组 | 第一小组 | 只能并入本支部
 """
@@ -117,6 +117,7 @@ def test_merger_refuses_an_unsuitable_successor(context):
 
 def test_merger_can_be_fully_undone_but_only_once_and_within_thirty_days(office):
     task_given("东一", owner="何炳坤")
+    remove_halls()
     old_branch, old_rows = unit("东一"), stored_rows()
     end(old_branch, unit("东二"))
     db.session.commit()

@@ -1,6 +1,7 @@
 """Hooks for a unit that is founded, ends or is merged: its events, series and feeds."""
 
 from collections.abc import Collection, Sequence
+from contextlib import AbstractContextManager
 from datetime import date
 
 from sqlalchemy import ColumnElement, and_, func, or_, select, update
@@ -12,6 +13,7 @@ from xiqiao.calendar.events.record_hooks import has_record
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.feeds.actions import Feed
 from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState, EventUnit, Part
+from xiqiao.calendar.planning.hall_changes import announcing_merger
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.replies.carrying import carry_answers
 from xiqiao.calendar.series.holders import (
@@ -68,6 +70,9 @@ class EventsOnUnits(UnitHooks):
         counts = [(db.session.scalar(event_count), "项活动"), (db.session.scalar(series_count), "个系列活动")]
         uses = "、".join(f"{count} {noun}" for count, noun in counts if count)
         return f"日历里以后还有 {uses}与这里有关，请先取消、结束或改由别的单位举行。" if uses else None
+
+    def watch_merger(self, unit: Unit, successor: Unit, by: Person, *, is_undo: bool) -> AbstractContextManager[None]:
+        return announcing_merger(unit, successor, by, is_undo=is_undo)
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
         """Give the unit's series and feeds to its successor, and its events that begin on the day `on` or later.

@@ -12,10 +12,10 @@ from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.storage.undo import RETENTION, RememberedAct, remembered, remembered_act, take_back
 from xiqiao.organisation.actions import is_taken, refuse_ended, set_parent
-from xiqiao.organisation.models import BRANCH_FORMS, Ending, Unit, UnitForm, UnitKind, UnitState
+from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Ending, Unit, UnitForm, UnitKind, UnitState
 from xiqiao.organisation.queries import children, state_on, states_of
 from xiqiao.organisation.terms import terms_of
-from xiqiao.organisation.unit_hooks import HOOKS, follow_tree
+from xiqiao.organisation.unit_hooks import HOOKS, follow_tree, watching_merger
 
 
 def why_not_merge(unit: Unit, successor: Unit) -> str | None:
@@ -26,11 +26,29 @@ def why_not_merge(unit: Unit, successor: Unit) -> str | None:
     """
     if successor.ended_on is not None or unit.contains(successor):
         return "不能并入自己、自己的下级或已经撤销的单位。"
-    if (_merged_form(unit), unit.is_functional) != (_merged_form(successor), successor.is_functional):
-        return f"只能并入同为{unit.form.label}的单位；功能型的只能互相合并。"
-    if unit.kind is UnitKind.PARTY_GROUP and unit.parent_id != successor.parent_id:
+    if _is_village_above_branches(unit) and _is_village_above_branches(successor):
+        return None
+    has_same_form = (_merged_form(unit), unit.is_functional) == (_merged_form(successor), successor.is_functional)
+    leaves_branch = unit.kind is UnitKind.PARTY_GROUP and unit.parent_id != successor.parent_id
+    return successors_text(unit) if leaves_branch or not has_same_form else None
+
+
+def successors_text(unit: Unit) -> str:
+    """Return the sentence that says into which units this one can be merged."""
+    if unit.kind is UnitKind.PARTY_GROUP:
         return "党小组只能并入本支部的党小组。"
-    return None
+    if unit.is_functional:
+        return "只能并入同为功能型的党支部。"
+    if unit.is_branch:
+        return "只能并入同为党支部的单位，功能型的除外。要并入设党总支、党委的村（社区），请选它下面的一个支部。"
+    if _is_village_above_branches(unit):
+        return f"只能并入设党总支、党委的村（社区），或者同为{unit.form.label}的单位；只设党支部的村（社区）不能接收。"
+    return f"只能并入同为{unit.form.label}的单位。"
+
+
+def _is_village_above_branches(unit: Unit) -> bool:
+    """Return whether the unit is the 党总支 or 党委 of a village or community. Both have the same units below them."""
+    return unit.kind in VILLAGES and unit.form not in BRANCH_FORMS
 
 
 def _merged_form(unit: Unit) -> UnitForm:
@@ -113,7 +131,7 @@ def _act_key(unit: Unit) -> str:
 
 def end_unit_with_undo(unit: Unit, successor: Unit | None, *, on: date, basis: str, by: Person, at: datetime) -> None:
     """End a unit so that `undo_ending` can take it back."""
-    with remembered(_act_key(unit), at):
+    with remembered(_act_key(unit), at), watching_merger(unit, successor, by):
         end_unit(unit, successor, on=on, basis=basis, by=by)
         follow_tree(by)
 
@@ -129,8 +147,11 @@ def undo_ending(unit: Unit, *, by: Person, at: datetime) -> None:
     ended_on = unit.ended_on  # read first, since the undo empties it
     if act is None or ended_on is None:
         raise RuleBroken("三十天以内办理的撤销、合并才能撤回。")
-    if not take_back(act):
-        raise RuleBroken("办理以后又有变动，不能撤回。办过事项的，撤回那一步再试；党员有变动的，请另设单位，再转接。")
-    follow_tree(by)
+    successor = db.session.get(Unit, unit.successor_id) if unit.successor_id else None
+    with watching_merger(unit, successor, by, is_undo=True):
+        if not take_back(act):
+            advice = "办过事项的，撤回那一步再试；党员有变动的，请另设单位，再转接。"
+            raise RuleBroken(f"办理以后又有变动，不能撤回。{advice}")
+        follow_tree(by)
     # The log's sentence lists in `stayed` the changes that were not undone: none, since the undo is all or nothing.
     audit_log("unit.merger_undone", by=by, about=unit, on=day(ended_on), stayed="没有")

@@ -1,6 +1,7 @@
 """Hooks by which other features take part when a unit is founded, ends, merges or becomes 功能型."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext
 from datetime import date
 
 from xiqiao.core.authority import Person
@@ -20,6 +21,10 @@ class UnitHooks:
 
     def hand_on(self, unit: Unit, successor: Unit, on: date, basis: str, by: Person) -> None:
         """Give the rows of a merged unit to its successor, from `on`, the first day without the unit."""
+
+    def watch_merger(self, unit: Unit, successor: Unit, by: Person, *, is_undo: bool) -> AbstractContextManager[None]:
+        """Return a context around a whole merger or its undo, to compare the states before and after all hooks."""
+        return nullcontext()
 
     def end(self, unit: Unit, on: date, reason: str) -> None:
         """End the rows that stay at a dissolved or merged unit, with `on` as their last day."""
@@ -59,6 +64,16 @@ def follow_tree(by: Person | None) -> None:
     """Let all features follow the changed tree. Call it once after an act, however many units that changed."""
     for hooks in HOOKS.values():
         hooks.follow_tree(by)
+
+
+@contextmanager
+def watching_merger(unit: Unit, successor: Unit | None, by: Person, *, is_undo: bool = False) -> Iterator[None]:
+    """Enter `watch_merger` of all features. Without a successor there is no merger to watch."""
+    with ExitStack() as stack:
+        if successor:
+            for hooks in HOOKS.values():
+                stack.enter_context(hooks.watch_merger(unit, successor, by, is_undo=is_undo))
+        yield
 
 
 def new_branches_text(parents: Collection[Unit]) -> str:

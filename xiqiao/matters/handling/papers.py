@@ -21,8 +21,8 @@ from xiqiao.matters.steps import ROUND, decision_list, is_vote, last_round
 from xiqiao.matters.workflow.days import raised_on
 from xiqiao.matters.workflow.vote_records import invalid_votes, tally_text
 from xiqiao.meetings.duties.periods import Period
-from xiqiao.organisation.models import Unit, UnitKind
-from xiqiao.organisation.queries import ids_inside, public_phone
+from xiqiao.organisation.models import Unit, UnitKind, UnitState
+from xiqiao.organisation.queries import ids_inside, public_phone, successors_of, unit_as_of
 from xiqiao.organisation.town_names import town_wording
 from xiqiao.rulebook.queries import in_force
 
@@ -57,19 +57,32 @@ def form_papers(matter: Matter) -> list[Paper]:
     title = f"{'村级' if matter.track is Track.VILLAGE else '经济社'}重大事务“{matter.track.label}”决策实施登记表"
     papers = []
     for number, step in enumerate(steps, 1):
-        heading = Note(f"（{numeral(number)}）{_unit_wording(step.name, matter.unit)}")
-        papers.append(Paper(title, [heading, Facts(list(_facts(matter, step)), LABEL_WIDTH)]))
+        unit = _unit_at(matter, step)
+        heading = Note(f"（{numeral(number)}）{_unit_wording(step.name, unit)}")
+        papers.append(Paper(title, [heading, Facts(list(_facts(matter, step, unit)), LABEL_WIDTH)]))
     return papers
 
 
-def _unit_wording(name: str, unit: Unit) -> str:
+def _unit_at(matter: Matter, step: Step) -> Unit | UnitState:
+    """Return the matter's unit with the name and kind that it had on the day of the step.
+
+    A merger gives an open matter to the successor, but its earlier steps stay those of the unit that took them.
+    """
+    on = step.since or step.done_on or matter.ended_on or today()
+    actor = db.session.get(Unit, step.unit_id) if step.unit_id else None
+    if actor and actor.ended_on and on <= actor.ended_on and matter.unit in successors_of(actor):
+        return unit_as_of(actor, on)
+    return unit_as_of(matter.unit, on)
+
+
+def _unit_wording(name: str, unit: Unit | UnitState) -> str:
     """Return the name of a step or meeting as this unit calls it: a community has 居民, not 村民."""
     if unit.kind is not UnitKind.COMMUNITY:
         return name
     return name.replace("村民", "居民").replace("村“两委”", "社区“两委”")
 
 
-def _meeting_name(step: Step, unit: Unit) -> str:
+def _meeting_name(step: Step, unit: Unit | UnitState) -> str:
     """Return the 会议形式 of a vote. The committee of a village or community need not be that of a 支部."""
     is_village_committee = step.entry == "voting.committee" and step.level is Level.VILLAGE
     return _unit_wording(MEETING_NAMES.get("voting.village_proposal" if is_village_committee else step.entry, ""), unit)
@@ -94,22 +107,23 @@ def notice_paper(matter: Matter, step: Step) -> Paper:
     paragraphs = [paragraph(match["text"], match["label"] or "") for match in matches if match]
     period = paragraph(f"{_period_text(step.since, step.until)}。", "公开时间：")
     phone = public_phone(matter.unit)
-    addressee = f"打{matter.unit.short_name}{phone}，" if phone else f"向{matter.unit.short_name}"
+    unit = _unit_at(matter, step)
+    addressee = f"打{unit.short_name}{phone}，" if phone else f"向{unit.short_name}"
     office = town_wording("镇党建办", step.since)
     contact = paragraph(f"请在公开期内{addressee}或者向{office}反映。", "有意见的：")
-    signed = Signed(publisher(matter.unit), day(step.since) if step.since else "")
+    signed = Signed(publisher(unit), day(step.since) if step.since else "")
     return Paper(f"{matter.title}\n{step.name}", [*paragraphs, period, contact, Gap(), signed], is_letter=True)
 
 
-def publisher(unit: Unit) -> str:
+def publisher(unit: Unit | UnitState) -> str:
     """Return the body that signs a notice: 樵东村村民委员会, 东一经济社."""
     body = PUBLISHERS.get(unit.kind)
     return f"{unit.short_name.removesuffix(body)}{body}" if body else unit.name
 
 
-def _facts(matter: Matter, step: Step) -> Iterator[tuple[str, str]]:
+def _facts(matter: Matter, step: Step, unit: Unit | UnitState) -> Iterator[tuple[str, str]]:
     """Yield the label and the text of each line of the 登记表 for this step."""
-    yield "单　　位", matter.unit.name
+    yield "单　　位", unit.name
     yield "动议事由", "　".join(f"{'☑' if motive is matter.origin else '□'}{motive.label}" for motive in MOTIVES)
     yield "事　　项", matter.title
     yield "时　　间", _time_text(step)
@@ -120,7 +134,7 @@ def _facts(matter: Matter, step: Step) -> Iterator[tuple[str, str]]:
         yield "监督人签字", WRITING_SPACE
         return
     if is_vote(step):
-        yield "会议形式", _meeting_name(step, matter.unit)
+        yield "会议形式", _meeting_name(step, unit)
         yield "参会人员", _attendance_text(step)
     yield "内　　容", "跳过" if step.is_skipped else plan_text(matter, step.text)
     if tally := tally_text(step):
@@ -153,6 +167,11 @@ def _attendance_text(step: Step) -> str:
     return f"应到{step.expected}人，实到{step.present}人，占{100 * step.present / step.expected:.1f}%"
 
 
+def poster_day(month: Period) -> date:
+    """Return the day by which the poster of a month is dated, and names its units."""
+    return min(month.until, today())
+
+
 def finished_paper(unit: Unit, month: Period, title: str) -> Paper:
     """Return the poster of the matters that were finished in a month, and for this month the number of open ones.
 
@@ -161,11 +180,12 @@ def finished_paper(unit: Unit, month: Period, title: str) -> Paper:
     matters = select(Matter).where(Matter.unit_id.in_(ids_inside([unit.path])), Matter.is_direct.is_(False))
     matters = matters.where(Matter.track != Track.PROJECT).order_by(Matter.ended_on, Matter.id).options(*ROW)
     finished = matters.where(Matter.state == MatterState.DONE, Matter.ended_on.between(month.since, month.until))
+    dated_on = poster_day(month)
     rows = []
     for matter in db.session.scalars(finished.options(selectinload(Matter.steps))):
         if matter.has_title:
             days = [f"{on.month}月{on.day}日" for on in (raised_on(matter), matter.ended_on) if on]
-            rows.append((matter.title, matter.unit.short_name, *days))
+            rows.append((matter.title, unit_as_of(matter.unit, dated_on).short_name, *days))
     content: list[Block] = [paragraph("这个月还没有办好的事。")]
     if rows:
         content = [Table(("什么事", "哪里的事", "提出", "办好"), rows, widths=(66, 30, 30, 30), left=(0,), height=9)]
@@ -173,7 +193,7 @@ def finished_paper(unit: Unit, month: Period, title: str) -> Paper:
         open_matters = db.session.scalars(matters.where(Matter.state == MatterState.OPEN)).all()
         if open_matters:
             content.append(paragraph(f"还有{len(open_matters)}件正在办。"))
-    signed = Signed(publisher(unit), day(min(month.until, today())))
+    signed = Signed(publisher(unit_as_of(unit, dated_on)), day(dated_on))
     return Paper(title, [*content, *_contact_paragraphs(unit), Gap(), signed], is_letter=True)
 
 
@@ -212,7 +232,8 @@ def notice_text(matter: Matter) -> str:
     last_vote = votes[-1] if votes else None
     text = f"主要内容：{plan_text(matter, last_vote.text if last_vote else '')}"
     if last_vote and last_vote.done_on:
-        name = _meeting_name(last_vote, matter.unit) or _unit_wording(last_vote.name, matter.unit)
+        unit = _unit_at(matter, last_vote)
+        name = _meeting_name(last_vote, unit) or _unit_wording(last_vote.name, unit)
         meeting = f"{day(last_vote.done_on)}{name}"
         tally = tally_text(last_vote)
         result = (

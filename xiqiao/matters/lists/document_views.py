@@ -17,7 +17,7 @@ from xiqiao.imports.exports.downloads import as_download
 from xiqiao.imports.exports.paper_pages import papers_at, papers_page
 from xiqiao.matters.deadlines import countdown_today
 from xiqiao.matters.handling.notice_warnings import notice_warning
-from xiqiao.matters.handling.papers import decision_workbook, finished_paper, form_papers, notice_paper
+from xiqiao.matters.handling.papers import decision_workbook, finished_paper, form_papers, notice_paper, poster_day
 from xiqiao.matters.lists.listing import MatterFilter, filtered_matters, list_row
 from xiqiao.matters.models import NOTICE, Matter
 from xiqiao.matters.own_units import DECIDING_KINDS, find_branch, tracks_to_begin
@@ -27,7 +27,7 @@ from xiqiao.matters.reports.stations import station_code, stations_of
 from xiqiao.matters.settings import DECIDED_BY, DECISION_LIST, LEAST_NOTICE_DAYS, PUBLIC_FORM, VOTES
 from xiqiao.matters.steps import decision_list, last_round
 from xiqiao.meetings.duties.export import MOST_ROWS, list_download, read_for_workbook
-from xiqiao.organisation.queries import all_units
+from xiqiao.organisation.queries import all_units, unit_as_of
 from xiqiao.rulebook.queries import in_force
 
 bp = Blueprint("matter_document", __name__, url_prefix="/matters")
@@ -98,7 +98,7 @@ def month_sheet(unit_id: int, year: int, month: int, form: str) -> Response:
     unit = one_or_404(all_units(), unit_id)
     require("begin_matter_at", unit)
     period = month_or_404(year, month)
-    name = f"{unit.short_name}{month}月办了哪些事"
+    name = f"{unit_as_of(unit, poster_day(period)).short_name}{month}月办了哪些事"
     return papers_page(
         form,
         name,

@@ -301,7 +301,8 @@ class UnitRegister(Register):
     def _update(self, row: Row, unit: Unit) -> RowOutcome:
         """Return the outcome of a row whose unit exists, and mark the unit as matched."""
         if _listed_kind(row) not in (None, unit.kind):
-            return conflict(row, f"系统里是{unit.kind.label}，类别不能改。")
+            advice = "村改社区的，请在它的页面点“变更”。" if unit.kind is UnitKind.VILLAGE else ""
+            return conflict(row, f"系统里是{unit.kind.label}，类别不能改。{advice}")
         old = values_of(unit, CORRECTABLE)
         corrections = {key: row.values[key] for key in CORRECTABLE if row.values.get(key) not in (None, old[key])}
         if unit.founded_on and corrections.get("founded_on") == f"{unit.founded_on:%Y-%m}-01":
