@@ -5,6 +5,7 @@ import re
 import zipfile
 
 from xiqiao.files.settings import DOCX, PPTX, XLSX
+from xiqiao.files.word_parts import main_part
 
 #: 秘密 is also an ordinary word (保守秘密), so it counts only in the positions of a marking.
 SECRECY = re.compile(
@@ -39,7 +40,8 @@ def first_page(content: bytes, mime: str) -> str:
             page_content = page.get_contents()
             is_drawing = page_content is not None and len(page_content.get_data()) > PAGE_MOST
             return "" if is_drawing else page.extract_text()[:FIRST_PAGE_CHARACTERS]
-        member = {DOCX: "word/document.xml", XLSX: "xl/sharedStrings.xml", PPTX: "ppt/slides/slide1.xml"}.get(mime)
+        members = {XLSX: "xl/sharedStrings.xml", PPTX: "ppt/slides/slide1.xml"}
+        member = main_part(content) if mime == DOCX else members.get(mime)
         if member is None:
             return ""
         with zipfile.ZipFile(io.BytesIO(content)) as archive, archive.open(member) as part:

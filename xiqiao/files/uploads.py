@@ -19,7 +19,8 @@ from werkzeug.datastructures import FileStorage
 from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.secrecy import secrecy_warning
-from xiqiao.files.settings import IMAGES, LARGEST, LONG_RATIO, LONGEST_SIDE, OFFICE_TYPES, QUALITY, THUMBNAIL_SIDE
+from xiqiao.files.settings import DOCX, IMAGES, LARGEST, LONG_RATIO, LONGEST_SIDE, OFFICE_TYPES, QUALITY, THUMBNAIL_SIDE
+from xiqiao.files.word_parts import MAIN_PART, main_part
 
 #: Most pixels of a photograph: the resolution of a phone camera with 50 megapixels.
 PIXELS_MOST = 8192 * 6144
@@ -81,6 +82,8 @@ def sniff(content: bytes) -> str:
     if content[:4] == b"PK\x03\x04":  # a zip archive
         if mime := office_type(content):
             return mime
+        if MAIN_PART.fullmatch(part := main_part(content)) and part in _members(content):
+            return DOCX
         raise RuleBroken(f"这是压缩包或其他文件，{ALLOWED_TYPES}", "file")
     if content[:8] == b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1":  # the container of Office before 2007
         raise RuleBroken("这是旧版 Office 文件（.doc/.xls/.ppt），请另存为 .docx、.xlsx 或 .pptx 后再传。", "file")
@@ -93,7 +96,7 @@ def sniff(content: bytes) -> str:
 
 
 def office_type(content: bytes) -> str | None:
-    """Return the MIME type of a zip archive that is an office document, else None. Raises RuleBroken if damaged."""
+    """Return the MIME type of an office document with the usual parts, else None. Raises RuleBroken if damaged."""
     names = _members(content)
     return next((mime for part, mime in OFFICE_TYPES.items() if part in names), None)
 

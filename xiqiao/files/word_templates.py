@@ -14,7 +14,7 @@ from xml.parsers import expat
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.settings import DOCX
 from xiqiao.files.subprocesses import output_of
-from xiqiao.files.uploads import refuse_bomb, refuse_size, sniff
+from xiqiao.files.uploads import office_type, refuse_bomb, refuse_size, sniff
 
 #: Most bytes of the uploaded file.
 LARGEST = 5 * 1024 * 1024
@@ -56,6 +56,8 @@ def refuse_unsafe_template(content: bytes) -> None:
     refuse_size(content, LARGEST)
     if sniff(content) != DOCX:
         raise RuleBroken("模板要用 Word 文件（.docx）。", "file")
+    if office_type(content) != DOCX:
+        raise RuleBroken("网页版 Word 存的文件不能做模板。请在电脑上的 Word 或 WPS 里另存一份再传。", "file")
     refuse_bomb(content, UNPACKED_MOST)
     with zipfile.ZipFile(io.BytesIO(content)) as archive:
         members = archive.infolist()

@@ -8,7 +8,7 @@ from docx import Document
 from docx.oxml.ns import nsdecls
 
 NAMESPACES = (
-    f'{nsdecls("w", "w14", "m", "a")} xmlns:v="urn:schemas-microsoft-com:vml" '
+    f'{nsdecls("w", "w14", "m", "a", "r")} xmlns:v="urn:schemas-microsoft-com:vml" '
     'xmlns:mc="http://schemas.openxmlformats.org/markup-compatibility/2006"'
 )
 
@@ -16,8 +16,7 @@ NAMESPACES = (
 @cache
 def blank_parts():
     Document().save(blank := io.BytesIO())
-    with zipfile.ZipFile(blank) as archive:
-        return {name: archive.read(name) for name in archive.namelist()}
+    return unzipped(blank.getvalue())
 
 
 def packed(body="", numbering="", styles=""):
@@ -26,6 +25,15 @@ def packed(body="", numbering="", styles=""):
         "word/numbering.xml": f"<w:numbering {NAMESPACES}>{numbering}</w:numbering>",
         "word/styles.xml": f"<w:styles {NAMESPACES}>{styles}</w:styles>",
     }
+    return zipped(parts)
+
+
+def unzipped(content):
+    with zipfile.ZipFile(io.BytesIO(content)) as archive:
+        return {name: archive.read(name) for name in archive.namelist()}
+
+
+def zipped(parts):
     with zipfile.ZipFile(content := io.BytesIO(), "w") as archive:
         for name, part in parts.items():
             archive.writestr(name, part)

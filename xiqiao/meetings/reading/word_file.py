@@ -11,8 +11,9 @@ from docx import Document
 from docx.oxml.ns import qn
 
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.files.word_parts import main_part, without_broken_references
 from xiqiao.meetings.reading.word_text import WordText
-from xiqiao.meetings.word.elements import omissions_text
+from xiqiao.meetings.word.elements import Omitted, omissions_text
 
 #: Most characters of minutes.
 LONGEST_TEXT = 100_000
@@ -55,11 +56,12 @@ def read_word_file(content: bytes, warn: Callable[[str], object] | None = None) 
     try:
         if _has_too_many_tags(content):
             raise RuleBroken(_TOO_MANY_TAGS, "file")
-        if _is_too_long(content):
+        part_name = main_part(content)
+        if _is_too_long(content, part_name):
             raise RuleBroken(TOO_LONG, "file")
-        document = Document(io.BytesIO(content))
+        document = _opened(content, part_name)
         reader = WordText(document)
-        result = WordContent("\n".join(_limited_lines(reader)), list(_pictures(document)))
+        result = WordContent("\n".join(_limited_lines(reader)), list(_pictures(document, reader.omissions)))
     except RuleBroken:
         raise
     except Exception as error:  # the parsers raise all kinds of errors for a damaged file
@@ -67,6 +69,17 @@ def read_word_file(content: bytes, warn: Callable[[str], object] | None = None) 
     if warn and reader.omissions:
         warn(omissions_text(reader.omissions))
     return result
+
+
+def _opened(content: bytes, part_name: str) -> Any:
+    """Parse the file. Raises ValueError if its text is not in the part that was checked."""
+    try:
+        document = Document(io.BytesIO(content))
+    except KeyError:  # old versions of WPS refer to parts that they did not write
+        document = Document(io.BytesIO(without_broken_references(content)))
+    if document.part.partname.membername != part_name:
+        raise ValueError(document.part.partname)
+    return document
 
 
 def _limited_lines(reader: WordText) -> Iterator[str]:
@@ -101,18 +114,18 @@ def _xml_pieces(content: bytes) -> Iterator[bytes]:
                     yield from iter(partial(part.read, _PIECE_OCTETS), b"")
 
 
-def _is_too_long(content: bytes) -> bool:
+def _is_too_long(content: bytes, part_name: str) -> bool:
     """Count the characters without parsing the document, and stop at the limit. A run across two pieces is missed."""
     length = 0
-    with zipfile.ZipFile(io.BytesIO(content)) as archive, archive.open("word/document.xml") as part:
+    with zipfile.ZipFile(io.BytesIO(content)) as archive, archive.open(part_name) as part:
         xml = io.TextIOWrapper(part, "utf-8", errors="ignore")
         while length <= LONGEST_TEXT and (piece := xml.read(5 * LONGEST_TEXT)):
             length += sum(map(len, RUN_TEXT.findall(piece)))
     return length > LONGEST_TEXT
 
 
-def _pictures(document: Any) -> Iterator[WordPicture]:
-    """Yield the pictures of the body in their order, each once."""
+def _pictures(document: Any, omissions: set[Omitted]) -> Iterator[WordPicture]:
+    """Yield the pictures of the body in their order, each once. Note in `omissions` if the file lacks one."""
     elements = _shown(document.element.body, "{*}blip", "{*}imagedata")
     keys = (
         key
@@ -120,8 +133,12 @@ def _pictures(document: Any) -> Iterator[WordPicture]:
         for key in (element.get(qn("r:embed")) or element.get(qn("r:link")), element.get(qn("r:id")))
     )
     for key in dict.fromkeys(filter(None, keys)):
-        part = document.part.related_parts.get(key)
-        yield WordPicture(f".{part.partname.ext}", part.blob) if part else WordPicture("", b"")
+        if part := document.part.related_parts.get(key):
+            yield WordPicture(f".{part.partname.ext}", part.blob)
+        elif key in document.part.rels:
+            yield WordPicture("", b"")
+        else:
+            omissions.add(Omitted.PICTURE)
 
 
 def _shown(parent: Any, *tags: str) -> Iterator[Any]:

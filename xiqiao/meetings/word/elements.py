@@ -40,6 +40,7 @@ class Omitted(Enum):
     FORMULA = "公式"
     RUBY = "文字上方的注音"
     NUMBERING = "自动编号原来的写法"
+    PICTURE = "文件里已经丢失的图片"
     SHAPE = "图表或画的图形"
     OBJECT = "嵌入的文件或控件"
     UNKNOWN = "认不出的内容"

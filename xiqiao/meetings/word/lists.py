@@ -101,6 +101,8 @@ class WordLists:
     def next_mark(self, formatting: Formatting) -> str:
         """Count a paragraph, and return the number or bullet that Word shows before it; "" outside lists."""
         list_id = formatting.get("numId", "0")
+        if list_id != "0" and not self._definition_ids:  # the file lacks the part that defines its lists
+            self._omissions.add(Omitted.NUMBERING)
         if list_id == "0" or list_id not in self._definition_ids:
             return ""
         definition_id = self._links.get(self._definition_ids[list_id], self._definition_ids[list_id])
