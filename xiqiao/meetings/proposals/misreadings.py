@@ -1,4 +1,4 @@
-"""The recorder's confirmation that accepted differences are only misreadings, so that her text may be the paper."""
+"""The recorder's confirmation that accepted differences are only misreadings, which papers do not mention."""
 
 from collections.abc import Iterable
 

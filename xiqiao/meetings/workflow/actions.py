@@ -33,6 +33,7 @@ from xiqiao.meetings.models import (
     refuse_settled,
 )
 from xiqiao.meetings.policy import is_chair_of
+from xiqiao.meetings.proposals.misreadings import forget_misreadings
 from xiqiao.meetings.records.creation import refuse_second_record
 from xiqiao.meetings.records.phone_uploads import close_uploads
 from xiqiao.meetings.records.roll_refresh import refresh_roll
@@ -228,6 +229,7 @@ def reopen(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) ->
     last_version.reopened_by_name = actor_name(by)
     last_version.reopen_reason = reason
     _make_draft(meeting)
+    forget_misreadings(meeting)
     if meeting.sitting.minutes:
         choose_table(meeting, is_table=True)
     meeting.finalised_at = None

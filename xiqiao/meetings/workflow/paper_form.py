@@ -8,7 +8,7 @@ from xiqiao.core.authority import Person, verdict
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.policy import has_criticism
-from xiqiao.meetings.proposals.differences import Comparison, Difference, accepted_differences, has_accepted_differences
+from xiqiao.meetings.proposals.differences import Comparison, Difference, accepted_differences
 from xiqiao.meetings.proposals.misreadings import are_misreadings, forget_misreadings, note_misreadings
 from xiqiao.meetings.proposals.text import key_of
 from xiqiao.meetings.reading import marks
@@ -36,8 +36,12 @@ def prints_own_text(meeting: Meeting, comparison: Comparison | None = None) -> b
     """Return whether the pasted text is the paper. A caller passes in the `comparison` that it already has."""
     if meeting.has_answered(_TABLE) or not may_print_own_text(meeting):
         return False
-    accepted = comparison.accepted if comparison else accepted_differences(meeting)
-    return are_misreadings(meeting, (difference.fingerprint for difference in accepted))
+    return not unconfirmed(meeting, comparison.accepted if comparison else accepted_differences(meeting))
+
+
+def unconfirmed(meeting: Meeting, accepted: Sequence[Difference]) -> Sequence[Difference]:
+    """Return the accepted differences to which papers alert the chair: all, or none once they are confirmed."""
+    return [] if are_misreadings(meeting, (difference.fingerprint for difference in accepted)) else accepted
 
 
 def _has_text_with_head(meeting: Meeting) -> bool:
@@ -79,7 +83,7 @@ def _choice_text(meeting: Meeting) -> str:
     """Explain a table that the recorder may replace with her text."""
     if meeting.versions and meeting.has_answered(_TABLE):
         return "这份记录重新打开过，所以用统一表格印；要改为照原文印，请先核对原文，把更正的内容也改进去。"
-    if has_accepted_differences(meeting):
+    if unconfirmed(meeting, accepted_differences(meeting)):
         return "这份记录点过“记录无误”或“不记入”，所以用统一表格印，并提醒主持人留意。"
     return "这份记录选了“改用统一表格”，所以不照原文印。"
 
@@ -100,7 +104,7 @@ def choose_table(meeting: Meeting, *, is_table: bool) -> None:
 
 
 def misreadings_stamp(meeting: Meeting, differences: Sequence[Difference]) -> str:
-    """Return a digest of the differences beside 改为照原文印; "" without any. It lapses with the next version."""
+    """Return a digest of the differences that a press confirms; "" without any. It lapses with the next version."""
     fingerprints = sorted(difference.fingerprint for difference in differences)
     return key_of(len(meeting.versions), *fingerprints) if differences else ""
 
@@ -111,14 +115,29 @@ def choose_own_text(meeting: Meeting, *, stamp: str, by: Person) -> bool:
     Return False, and store nothing, if the page with this `stamp` showed other differences.
     """
     refuse_settled(meeting)
-    accepted = accepted_differences(meeting) if may_print_own_text(meeting) else []
-    fingerprints = [difference.fingerprint for difference in accepted]
-    if not are_misreadings(meeting, fingerprints):
+    if may_print_own_text(meeting) and not confirm_misreadings(meeting, stamp=stamp, by=by):
+        return False
+    choose_table(meeting, is_table=False)
+    return True
+
+
+def confirm_misreadings(meeting: Meeting, *, stamp: str, by: Person) -> bool:
+    """Like `choose_own_text`, but leave the choice of the form as it is."""
+    refuse_settled(meeting)
+    if accepted := unconfirmed(meeting, accepted_differences(meeting)):
         if stamp != misreadings_stamp(meeting, accepted):
             return False
         if has_criticism(meeting) and not verdict("read_criticism", by, meeting):
             raise RuleBroken("原文只给本支部和党建办查看，请他们核对。")
-        note_misreadings(meeting, fingerprints)
+        note_misreadings(meeting, (difference.fingerprint for difference in accepted))
         audit_log("meeting.misreadings_confirmed", by=by, about=meeting, count=len(accepted))
-    choose_table(meeting, is_table=False)
     return True
+
+
+def withdraw_misreadings(meeting: Meeting, *, by: Person) -> None:
+    """Alert the chair again, and leave the choice of the form as it is. Raises RuleBroken for a final record."""
+    refuse_settled(meeting)
+    earlier_answers = meeting.answers
+    forget_misreadings(meeting)
+    if meeting.answers != earlier_answers:
+        audit_log("meeting.misreadings_withdrawn", by=by, about=meeting)
