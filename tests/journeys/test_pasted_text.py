@@ -91,7 +91,30 @@ MARKED = [
     (r"<p><!--[if supportFields]>eq \o\ac(<span>□</span>,√)<![endif]-->是</p>", "☑是"),
     ("<p><span style='font-family:Wingdings;mso-list:Ignore'>þ</span>是</p>", "☑ 是"),
     ("<p><span style='font-family:Wingdings;mso-list:Ignore'>v</span>是</p>", "• 是"),
+    ("<p><span style='mso-list:Ignore'>第一项<span>&nbsp;</span></span>学习</p>", "第一项 学习"),
+    ("<p><span style='mso-list:Ignore'>议题一：</span>学习</p><p><span style='mso-list:Ignore'>⑵</span>表决</p>", "议题一： 学习\n⑵ 表决"),
 ]  # fmt: skip
+
+
+EMPTY = "<p><o:p>&nbsp;</o:p></p>"
+#: Pasted HTML with empty paragraphs or tall rows, and its text.
+SPACIOUS = [
+    (f"<p><b>附件：</b></p>{EMPTY * 4}<p>党员签名：</p>{EMPTY * 3}<p>党支部</p>", "[粗]附件：[/粗]\n党员签名：\n\n\n\n党支部"),
+    (f"<p>党员签名：</p>{EMPTY * 3}", "党员签名：\n\n\n[换行]"),
+    ("<table><tr style='height:90pt'><td>内容<td>学习<tr style='height:3.0cm'><td>签名<td colspan=2></table>",
+     "[表格]\n内容｜学习\n签名｜[换行][换行][换行][换行]｜[并左]\n[/表格]\n"),
+    ("<table><tr style='height:72pt'><td>党员签名</table>", "党员签名\n[换行]\n[换行]\n[换行]"),
+]  # fmt: skip
+
+
+def test_paste_keeps_room_to_sign(walker):
+    feng = walker("feng")
+    feng.open("/meetings/new")
+    field = feng.page.locator("#text")
+    for html, text in SPACIOUS:
+        field.fill("")
+        feng.page.evaluate(PASTE, ["#text", html, ""])
+        expect(field).to_have_value(text)
 
 
 def test_paste_treats_symbols_and_strikes_as_a_word_file_does(walker):

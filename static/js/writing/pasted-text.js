@@ -40,7 +40,7 @@
   function markOf(text, depth) {
     var mark = text.replace(/[\s\u00a0]+/g, '');
     if (/^[（(]?[一二三四五六七八九十]+/.test(mark)) return mark;
-    if (!/^[0-9①-⑳□☐☑☒√✓✔×✗✘]|^.+[.．、)）]$/.test(mark)) mark = '•';
+    if (mark === '〔符号〕' || !/[0-9０-９①-⒛㈠-㈩Ⅰ-ⅻ一-龥]|^[□☐☑☒√✓✔×✗✘]|^.+[.．、)）]$/.test(mark)) mark = '•';
     return new Array(depth + 1).join('　') + mark + ' ';
   }
 
@@ -59,12 +59,18 @@
 
   /* Return the content of an element as lines of text. */
   function linesOf(root) {
-    var lines = [], line = '', mark = '';
+    var lines = [], line = '', mark = '', emptyCount = 0;
+
+    function endRoom() {
+      lines = lines.concat(window.xiqiao.pastedRoom.below(lines[lines.length - 1] || '', emptyCount));
+      emptyCount = 0;
+    }
 
     function end() {
       line.split(BREAK).forEach(function (part) {
         var text = tidy(part);
         if (!text) return;
+        endRoom();
         lines.push(mark + text);
         mark = '';
       });
@@ -88,7 +94,9 @@
         return;
       }
       if (BLOCK.test(node.tagName)) end();
+      if (node.tagName === 'P' && !node.textContent.trim() && !node.querySelector('img')) emptyCount++;
       if (node.tagName === 'TABLE') {
+        endRoom();
         lines = lines.concat(root.closest('table') ? rowsOf(node) : tableOf(node, lines.length > 0));
         return;
       }
@@ -100,6 +108,7 @@
 
     Array.prototype.forEach.call(root.childNodes, function (child) { walk(child, isBold(root, false)); });
     end();
+    endRoom();
     return lines;
   }
 
@@ -113,7 +122,7 @@
     var lines = [];
     Array.prototype.forEach.call(table.rows, function (row) {
       var written = linesOf(row);
-      if (written.length || row.querySelector('img')) lines = lines.concat(written);
+      if (written.length || row.querySelector('img')) lines = lines.concat(written, window.xiqiao.pastedRoom.breaksFor(row, written.join('[换行]')));
       else if (lines[lines.length - 1] === '[/表格]') lines.splice(-1, 0, '｜[并左]');
       else if (followsText || lines.length) lines.push('[表格]', '｜[并左]', '[/表格]');
     });
@@ -134,10 +143,11 @@
         }
       });
     });
-    rows = rows.filter(function (row) { return row.length; });
+    rows = rows.map(function (row, at) {
+      return window.xiqiao.pastedRoom.inRow(table.rows[at], Array.from(row, function (cell) { return cell || ''; }));
+    }).filter(function (row) { return row.length; });
     if (!rows.some(function (row) { return row.length > 1; })) return frameOf(table, followsText);
-    return ['[表格]'].concat(rows.map(function (row) {
-      var cells = Array.prototype.map.call(row, function (cell) { return cell || ''; });
+    return ['[表格]'].concat(rows.map(function (cells) {
       return cells.join(cells.join('').indexOf('｜') < 0 ? '｜' : '\t');
     }), '[/表格]');
   }
@@ -150,12 +160,12 @@
 
   /* Show a hint about the markup, because users who see it for the first time would delete it. */
   function explain(field) {
-    if (!field.matches || !field.matches('textarea[data-formatted]') || !/\[粗\]|\[表格\]/.test(field.value)) return;
+    if (!field.matches || !field.matches('textarea[data-formatted]') || !/\[(粗|表格|换行)\]/.test(field.value)) return;
     var next = field.nextElementSibling;
     if (next && next.className === 'hint signs') return;
     var hint = document.createElement('p');
     hint.className = 'hint signs';
-    hint.textContent = '方括号里的字是格式，打印时变成粗体、表格，不用删。';
+    hint.textContent = '方括号里的字是格式，打印时变成粗体、表格、空行，不用删。';
     field.parentNode.insertBefore(hint, next);
   }
 
@@ -169,8 +179,9 @@
     var marks = window.xiqiao.pastedMarks.resolve(body, html);
     window.xiqiao.pastedMarks.announce(field, marks.omissions);
     var lines = linesOf(body);
-    var text = lines.join('\n');
-    if (!marks.isChanged && !/\[粗\]|\[表格\]|^　*(•|[0-9（(①-⑳][^ ]{0,4}) /m.test(text)) return; /* The browser pastes plain text itself. */
+    var text = lines.join('\n').replace(/\n$/, '\n[换行]'); /* Empty lines at the end would not be stored. */
+    var isChanged = marks.isChanged || /mso-list:\s*ignore/i.test(html);
+    if (!isChanged && !/\[换行\]|\[粗\]|\[表格\]|^　*(•|[0-9（(①-⑳][^ ]{0,4}) /m.test(text)) return; /* The browser pastes plain text itself. */
     event.preventDefault();
     var before = field.value.charAt(field.selectionStart - 1);
     if (lines[0] === '[表格]' && before && before !== '\n') text = '\n' + text;

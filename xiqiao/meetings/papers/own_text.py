@@ -13,6 +13,8 @@ _TITLE_LINE = re.compile(r"(?!\w{1,2}[、.．])[^，,。；;:：\t]{2,60}")
 _TITLE_END = re.compile(r"(?:记录|纪要)[表本]?\s*(?:[（(][^）)]*[）)])?$")
 #: A title without such an ending: 12月支部主题党日.
 _NAME_OF_MEETING = re.compile(r"\S*(?:会|会议|党日|党课|活动)")
+#: The last characters are set apart, as in 党 课 记 录（第3次）, but not in 12月2日 村委会.
+_SPACED_END = re.compile(r"\s[一-龥]\s*(?:[（(][^）)]*[）)])?$")
 _MOST_TITLE_LINES = 3
 #: Room to write a name by hand.
 _BLANK = "＿" * 14
@@ -39,11 +41,12 @@ def _small(text: str) -> Note:
     return Note(text, is_small=True, is_tight=True)
 
 
-def split_title(blocks: Sequence[Block]) -> tuple[str, Sequence[Block]]:
+def split_title(blocks: Sequence[Block], *, may_be_spaced: bool = True) -> tuple[str, Sequence[Block]]:
     """Return the title with which a text begins, or "", and the blocks after it."""
     opening = takewhile(lambda block: isinstance(block, Text), blocks[:_MOST_TITLE_LINES])
     lines = list(takewhile(_TITLE_LINE.fullmatch, (block.text for block in opening)))
-    count = next((number for number, line in enumerate(lines, 1) if _TITLE_END.search(line)), 0)
-    if not count and lines and _NAME_OF_MEETING.fullmatch(lines[0]):
+    words = ["".join(line.split()) if may_be_spaced and _SPACED_END.search(line) else line for line in lines]
+    count = next((number for number, line in enumerate(words, 1) if _TITLE_END.search(line)), 0)
+    if not count and lines and _NAME_OF_MEETING.fullmatch(words[0]):
         count = 1
     return "\n".join(lines[:count]), blocks[count:]

@@ -13,13 +13,15 @@ drafts, versions and search need only plain text. Incomplete marks are shown as 
 
 Cells are separated by ｜ or by tabs. In a cell, [换行] begins a new line, [并左] joins the cell to its left neighbour,
 and [并上] joins it to the cell above.
+
+Outside tables, room to write by hand is a line that has only [换行], or three or more empty lines below a colon.
 """
 
 import re
 from collections.abc import Iterable, Iterator
 from itertools import groupby, product, takewhile
 
-from xiqiao.core.papers.blocks import Block, Cell, Entries, Grid, ListEntry, Run, Runs, Text, text_of, text_of_runs
+from xiqiao.core.papers.blocks import Block, Cell, Entries, Gap, Grid, ListEntry, Run, Runs, Text, text_of
 
 TABLE = "[表格]"
 TABLE_END = "[/表格]"
@@ -38,14 +40,27 @@ WHOLE_TABLE = re.compile(
 LIST_MARK = re.compile(r"(　*)(?:•|\d{1,3}[.、．)）]|[(（]\d{1,3}[)）]|[①-⑳]) \S")
 #: Most columns of a table in Word.
 MOST_COLUMNS = 60
+#: Least and most empty lines of room. Final papers are drawn with these and with `_ROOM`: keep them.
+LEAST_ROOM = 3
+MOST_ROOM = 14
+#: Captures a colon at the end of a line, and the empty lines below it.
+_ROOM = re.compile(
+    r"([:：](?:{0}\[/粗\])?){0}((?:\n{0}(?:\[换行\]{0}(?![^\n])|(?=\n))){{{1},}})".format(r"[^\S\n]*+", LEAST_ROOM)
+)
 
 
-def blocks_of(text: str) -> list[Block]:
-    """Return the paragraphs, lists and tables of a text."""
+def blocks_of(text: str, *, has_room: bool = True) -> list[Block]:
+    """Return the paragraphs, lists and tables of a text, and its room to write if it `has_room`."""
     blocks: list[Block] = []
-    for number, part in enumerate(WHOLE_TABLE.split(text)):
-        blocks += _table(part) if number % 2 else _paragraphs(part)  # every second part is a captured table
-    return blocks
+    for number, part in enumerate(WHOLE_TABLE.split(text)):  # every second part is a captured table
+        blocks += _table(part) if number % 2 else _paragraphs(with_marked_room(part) if has_room else part)
+    room = Text((Run(LINE_BREAK),))
+    return [Gap(is_room=True) if has_room and block == room else block for block in blocks]
+
+
+def with_marked_room(text: str) -> str:
+    """Write [换行] on each empty line that is room."""
+    return _ROOM.sub(lambda room: room[1] + f"\n{LINE_BREAK}" * min(room[2].count("\n"), MOST_ROOM), text)
 
 
 def plain_blocks(text: str) -> list[Block]:
@@ -66,7 +81,7 @@ def unformatted(text: str) -> str:
 def _text_of(block: Block) -> str:
     if not isinstance(block, Grid):
         return block.text
-    cells = (["，".join(map(text_of_runs, cell.lines)) if cell else "" for cell in row] for row in block.rows)
+    cells = (["，".join(cell.written_lines) if cell else "" for cell in row] for row in block.rows)
     return "\n".join(map("\t".join, cells))
 
 

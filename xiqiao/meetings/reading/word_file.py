@@ -12,6 +12,7 @@ from docx.oxml.ns import qn
 
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.word_parts import main_part, without_broken_references
+from xiqiao.meetings.reading.room import fitted
 from xiqiao.meetings.reading.word_text import WordText
 from xiqiao.meetings.word.elements import Omitted, omissions_text
 
@@ -61,7 +62,7 @@ def read_word_file(content: bytes, warn: Callable[[str], object] | None = None) 
             raise RuleBroken(TOO_LONG, "file")
         document = _opened(content, part_name)
         reader = WordText(document)
-        result = WordContent("\n".join(_limited_lines(reader)), list(_pictures(document, reader.omissions)))
+        result = WordContent(fitted(list(_limited_lines(reader))), list(_pictures(document, reader.omissions)))
     except RuleBroken:
         raise
     except Exception as error:  # the parsers raise all kinds of errors for a damaged file

@@ -3,11 +3,12 @@
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from itertools import chain, groupby
+from itertools import groupby
 from operator import attrgetter
 from typing import Any, NamedTuple
 
 from xiqiao.meetings.reading.formatted_text import JOINED_ABOVE, JOINED_LEFT, LINE_BREAK, MOST_COLUMNS, TABLE, TABLE_END
+from xiqiao.meetings.reading.room import NEW_PAGE, with_room, without_filling
 from xiqiao.meetings.word.elements import (
     ELEMENTS,
     Omitted,
@@ -30,6 +31,8 @@ _CHARACTER_CODE = re.compile("0*[0-9A-Fa-f]{1,5}")
 _SHAPES = ("graphicData", "wsp", "graphicFrame", "shape", "rect", "roundrect", "oval", "polyline", "curve", "arc")
 #: The content of a shape that is read as text or as a picture, or judged as a shape of its own.
 _SHAPE_CONTENT = ("{*}txbxContent", "{*}linkedTxbx", "{*}textpath", "{*}blip", "{*}imagedata", "{*}wsp")
+#: Height of a printed line of a cell, in twips.
+_LINE_HEIGHT = 360
 
 
 class _Piece(NamedTuple):
@@ -72,6 +75,10 @@ def _is_drop_cap(paragraph: Any) -> bool:
     return following is not None and following.tag == tag("w:p") and not _has_drop_cap_frame(following)
 
 
+def _has_words(paragraph: Any) -> bool:
+    return any((run.text or "").strip() for run in paragraph.iter(tag("w:t")))
+
+
 def _marked_text(pieces: Iterable[_Piece]) -> str:
     """Join the pieces. Each line of bold words gets its own marks."""
     parts = []
@@ -81,9 +88,26 @@ def _marked_text(pieces: Iterable[_Piece]) -> str:
     return "".join(parts)
 
 
-def _empty_table(row_count: int) -> list[str]:
+def _empty_table(cells: list[str]) -> list[str]:
     """Return the lines of a table of empty rows. Each has two joined cells, since an empty line would be no row."""
-    return [TABLE, *[f"｜{JOINED_LEFT}"] * row_count, TABLE_END] if row_count else []
+    return [TABLE, *(f"{cell}｜{JOINED_LEFT}" for cell in cells), TABLE_END] if cells else []
+
+
+def _row_height(row: Any) -> int:
+    """Return the lines of a row, by its set height or by the paragraphs of a cell; 0 if a picture makes it tall."""
+    if next(row.iterdescendants("{*}blip", "{*}imagedata"), None) is not None:
+        return 0
+    height = child_value(row, "w:trPr", "w:trHeight")[:6]
+    counts = (len(cell.findall(tag("w:p"))) for cell in row.iterdescendants(tag("w:tc")))
+    return max([round(int(height) / _LINE_HEIGHT) if height.isdecimal() else 0, *counts])
+
+
+def _has_page_break_or_picture(element: Any) -> bool:
+    return len(element) > 0 and (
+        has_descendant(element, "w:lastRenderedPageBreak", "w:sectPr", "w:drawing", "w:pict")
+        or is_switched_on(child(element, "w:pPr", "w:pageBreakBefore"))
+        or any(line_break.get(tag("w:type")) == "page" for line_break in element.iter(tag("w:br")))
+    )
 
 
 class WordText:
@@ -103,7 +127,13 @@ class WordText:
         self._has_text = False
 
     def lines(self, parent: Any = None, *, is_in_cell: bool = False) -> Iterator[str]:
-        for element in content_elements(self.document.element.body if parent is None else parent, self.omissions):
+        """Yield the lines of the body or of a part of it. Empty ones are room to write by hand."""
+        return without_filling(self._all_lines(self.document.element.body if parent is None else parent, is_in_cell))
+
+    def _all_lines(self, parent: Any, is_in_cell: bool) -> Iterator[str]:
+        for element in content_elements(parent, self.omissions):
+            if _has_page_break_or_picture(element):
+                yield NEW_PAGE
             if element.tag == tag("w:p"):
                 yield from self._paragraph(element, is_in_cell=is_in_cell)
             elif element.tag == tag("w:tbl"):
@@ -127,7 +157,7 @@ class WordText:
             for row in self._children(table, "w:tr", deleted_by=("w:trPr", "w:del"))
         }
         if all(len(cells) <= 1 for cells in rows.values()):
-            yield from self._frame((cell for cells in rows.values() for cell in cells), is_in_cell=is_in_cell)
+            yield from self._frame({row: cells[0] for row, cells in rows.items() if cells}, is_in_cell=is_in_cell)
         elif is_in_cell:
             yield from self._nested_table(rows.values())
         else:
@@ -135,21 +165,24 @@ class WordText:
             yield from (self._row(row, cells) for row, cells in rows.items())
             yield TABLE_END
 
-    def _frame(self, cells: Iterable[Any], *, is_in_cell: bool) -> Iterator[str]:
+    def _frame(self, cells: dict[Any, Any], *, is_in_cell: bool) -> Iterator[str]:
         """Yield a table of one column as plain lines. Only its empty rows stay a table, as room for signatures."""
-        empty_count = 0
-        for cell in cells:
-            lines = self.lines(cell, is_in_cell=is_in_cell)
-            if (first := next(lines, None)) is not None:
-                yield from chain(_empty_table(empty_count), [first], lines)
-                empty_count = 0
+        empty_cells = list[str]()
+        for row, cell in cells.items():
+            lines = list(self.lines(cell, is_in_cell=is_in_cell))
+            text = LINE_BREAK.join(lines)
+            [tall_text] = with_room([text], 0 if is_in_cell else _row_height(row))
+            if lines:
+                yield from (*_empty_table(empty_cells), *lines)
+                yield from [LINE_BREAK] * (tall_text.count(LINE_BREAK) - text.count(LINE_BREAK))
+                empty_cells = []
             elif self._has_text and not (is_in_cell or has_descendant(cell, "w:drawing", "w:pict")):
-                empty_count += 1
-        yield from _empty_table(empty_count)
+                empty_cells.append(tall_text)
+        yield from _empty_table(empty_cells)
 
     def _nested_table(self, rows: Iterable[list[Any]]) -> Iterator[str]:
         """Return a table within a cell as lines. One with empty cells keeps its rows, so a tick keeps its column."""
-        texts = [[list(self.lines(cell, is_in_cell=True)) for cell in cells] for cells in rows]
+        texts = [[list(filter(None, self.lines(cell, is_in_cell=True))) for cell in cells] for cells in rows]
         if all(map(all, texts)):
             return (line for row in texts for lines in row for line in lines)
         return (" | ".join(map(" ".join, row)).strip() for row in texts if any(row))
@@ -159,25 +192,28 @@ class WordText:
         for cell in cells:
             text = JOINED_ABOVE if cell.vMerge == "continue" else LINE_BREAK.join(self.lines(cell, is_in_cell=True))
             texts += [text.replace("｜", "|"), *[JOINED_LEFT] * (min(cell.grid_span, MOST_COLUMNS) - 1)]
-        return "｜".join(texts) or "｜"  # an empty line would be no row
+        return "｜".join(with_room(texts, _row_height(row))) or "｜"  # an empty line would be no row
 
     def _paragraph(self, paragraph: Any, *, is_in_cell: bool) -> list[str]:
         if not (len(paragraph) or self._drop_cap):
-            return []
+            return [""]
         formatting = self._styles.of_paragraph(paragraph)
         pieces = list(self._pieces(content_elements(paragraph, self.omissions), formatting, is_in_cell=is_in_cell))
         pieces, self._drop_cap = self._drop_cap + pieces, []
         if _is_drop_cap(paragraph):
             self._drop_cap = pieces
             return []
-        text = _marked_text(piece for piece in pieces if not piece.is_boxed).strip()
+        whole_text = _marked_text(piece for piece in pieces if not piece.is_boxed)
+        text = whole_text.strip()
         if "numId" in formatting and (text or not self._is_removed(paragraph, formatting)):
             mark = self._lists.next_mark(formatting)
             # A number may stand alone, as in the column 序号, but it goes with its struck-out words.
-            if text or (mark != BULLET and not "".join(run.text or "" for run in paragraph.iter(tag("w:t"))).strip()):
+            if text or (mark != BULLET and not _has_words(paragraph)):
                 text = mark + text
-        lines = list(filter(None, map(str.strip, text.split("\n"))))
-        self._has_text |= bool(lines)
+        self._has_text |= bool(text)
+        lines = [line.strip() for line in text.split("\n")] + [""] * whole_text[len(whole_text.rstrip()) :].count("\n")
+        if not text and (_has_words(paragraph) or self._is_removed(paragraph, formatting)):
+            lines = []  # words that were left out leave no room
         boxed_lines = [piece.text for piece in pieces if piece.is_boxed]
         return boxed_lines + lines if pieces and pieces[0].is_boxed else lines + boxed_lines
 

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 from xiqiao.files.word_templates import fill, refuse_unsafe_template, refuse_without_fields
-from xiqiao.meetings.reading.formatted_text import without_marks
+from xiqiao.meetings.reading.formatted_text import with_marked_room, without_marks
 from xiqiao.meetings.records.display import Record
 from xiqiao.meetings.templates.actions import DocumentKind, Template, bytes_of
 from xiqiao.meetings.templates.fields import SheetSource, field_names, values_of
@@ -39,10 +39,13 @@ def try_template(content: bytes, kind_name: str) -> bytes:
 
 def fill_template(content: bytes, record: Record, kind_name: str, *, mark: str) -> bytes:
     """Fill a template with a record, and apply the formatting of its texts. `mark` becomes the first paragraph."""
+    if record.keeps_spacing:  # the fields drop empty lines
+        agenda = [item | {"text": with_marked_room(item["text"])} for item in record.agenda]
+        record = Record(record.content | {"agenda": agenda})
     document = fill(content, field_names(), values=values_of(SheetSource(record, kind_name)), mark=mark)
     texts = (item[name] for item in record.agenda for name in ("text", "points", "decision"))
     has_formatting = any(without_marks(text) != text for text in texts)
-    return apply_marks(document) if has_formatting else document
+    return apply_marks(document, has_room=record.keeps_spacing) if has_formatting else document
 
 
 def example_record(kind_name: str) -> Record:

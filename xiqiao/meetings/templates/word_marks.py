@@ -12,21 +12,23 @@ from docx.text.run import Run as WordRun
 
 from xiqiao.core.papers.blocks import Grid
 from xiqiao.core.papers.word import NO_PARENT, WIDTH, WordFile, new_element
-from xiqiao.meetings.reading.formatted_text import BOLD, TABLE, TABLE_END, blocks_of
+from xiqiao.meetings.reading.formatted_text import BOLD, LINE_BREAK, TABLE, TABLE_END, blocks_of
 
 #: Millimetres for a table inside a cell: its least width, and the margins of the cell.
 LEAST_NESTED_WIDTH = 40
 CELL_MARGINS = 4
 
 
-def apply_marks(content: bytes) -> bytes:
-    """Replace the marks in a Word file, such as a filled template, by bold words and tables."""
+def apply_marks(content: bytes, *, has_room: bool = False) -> bytes:
+    """Replace the marks in a Word file, such as a filled template, by bold words, tables and empty lines."""
     document = Document(io.BytesIO(content))
     body = document.element.body
     for element in list(body.iter(qn("w:p"))):
         if _text(element).endswith(TABLE):
             _replace_table(element)
     for element in list(body.iter(qn("w:r"))):
+        if has_room and (run := WordRun(element, NO_PARENT)).text.startswith(LINE_BREAK):
+            run.text = run.text.removeprefix(LINE_BREAK)
         _replace_bold(element)
     output = io.BytesIO()
     document.save(output)

@@ -1,0 +1,137 @@
+"""Room to sign in a Word file: which empty lines and tall rows stay in the text, and how far they shrink.
+
+These patterns only propose. Their result stands in the text, where the recorder can change it.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
+from math import ceil
+
+from xiqiao.core.papers.blocks import Block, Grid
+from xiqiao.core.papers.word import width_of
+from xiqiao.meetings.reading.formatted_text import JOIN_MARKS, LEAST_ROOM, LINE_BREAK, MOST_ROOM, blocks_of
+
+#: Stands among the lines where a page begins or a picture stands, which empty lines may only make way for.
+NEW_PAGE = "\f"
+_SIGNATURE = re.compile("签[名字到]")
+#: A label below which many people sign. A single signature fits beside its label.
+_FOR_MEMBERS = re.compile("(?!.*(?:主持|记录人|书记)).*(?:签[名字到]|人员|党员).{0,20}[:：]$")
+_MARKS = re.compile(r"\[(?:/?粗|/?表格|换行|并左|并上)\]|[\s｜]")
+_BREAKS = re.compile(rf"((?:{re.escape(LINE_BREAK)}){{{LEAST_ROOM},}})(?=([^｜])?)")
+#: Most characters of the labels of a row, and most empty lines that are no mere filling of a page.
+_LONGEST_LABELS = 40
+_LONGEST_GAP = 8
+#: Characters of a printed line.
+_LINE_LENGTH = 31
+#: Lines that a page leaves for the text beside 登记事项 and our signatures, as measured: with a reserve for votes, in
+#: the Word file, and in a browser.
+_PAGE_LINES = (22, 23, 24)
+#: Height of a line of a table, and of the borders of a row, in lines of text.
+_CELL_LINE = 0.86
+_ROW_BORDERS = 0.1
+
+
+def _words(text: str) -> str:
+    return _MARKS.sub("", text)
+
+
+def without_filling(lines: Iterable[str]) -> Iterator[str]:
+    """Drop the empty lines that are no room below a label."""
+    label = ""
+    count = 0
+    is_filling = False
+    for line in lines:
+        if line == NEW_PAGE:
+            is_filling = True
+        elif line:
+            yield from _room_below(label, count, is_filling=is_filling or count > _LONGEST_GAP)
+            yield line
+            label, count, is_filling = line, 0, False
+        else:
+            count += 1
+    yield from _room_below(label, count, is_filling=True)
+
+
+def _room_below(label: str, count: int, *, is_filling: bool) -> list[str]:
+    if count < LEAST_ROOM or not (words := _words(label)).endswith((":", "：")):
+        return []
+    return [] if is_filling and not _asks_members(words) else [""] * min(count, MOST_ROOM)
+
+
+def _asks_members(words: str) -> bool:
+    """Return whether the words end in a label for many signatures."""
+    last_clause = re.split("[。；;:：]", words[-_LONGEST_LABELS:-1])[-1] + words[-1:]
+    return bool(_FOR_MEMBERS.match(last_clause))
+
+
+def with_room(cells: Sequence[str], height: int) -> list[str]:
+    """Return the cells of a row that is this many lines high, with line breaks in those that are filled in by hand."""
+    texts = list(cells)
+    for index in _cells_to_fill_in(cells) if height > LEAST_ROOM else ():
+        lines = cells[index].split(LINE_BREAK)
+        count = height - sum(_line_count(_words(line)) for line in lines)
+        if count >= LEAST_ROOM:
+            texts[index] = _limited_breaks(cells[index] + LINE_BREAK * min(count, MOST_ROOM), MOST_ROOM)
+    return texts
+
+
+def _cells_to_fill_in(cells: Sequence[str]) -> list[int]:
+    """Return the indexes of the blanks beside labels, or else of the last cell. A row of content has none."""
+    words = {index: _words(text) for index, text in enumerate(cells) if text not in JOIN_MARKS}
+    if not words:
+        return []
+    last = max(words)
+    text = "".join(words.values())
+    if len(text) > _LONGEST_LABELS or "。" in text:
+        return [last] if _asks_members(words[last] or text + "：" * (text[-1] not in ":：")) else []
+    has_values = any(words[left] and words[right] for left, right in pairwise(words))
+    is_blank = not has_values and words[last][-1:] in ("", ":", "：")
+    blanks = [right for left, right in pairwise(words) if words[left] and not words[right]]
+    return (blanks or [last]) if is_blank or _SIGNATURE.search(text) else []
+
+
+def fitted(lines: Sequence[str]) -> str:
+    """Join the lines. Room shrinks where that saves a second page: first that for other entries, then that to sign."""
+    limits = [(MOST_ROOM, other) for other in (*range(MOST_ROOM, LEAST_ROOM, -2), 0)]
+    limits += [(signing, 0) for signing in range(MOST_ROOM - 1, LEAST_ROOM - 1, -1)]
+    is_short = sum(map(bool, lines)) <= 3 * max(_PAGE_LINES)
+    for page_lines in _PAGE_LINES if is_short else ():
+        if _height(_joined(lines, *limits[-1])) <= page_lines:
+            return next(text for limit in limits if _height(text := _joined(lines, *limit)) <= page_lines)
+    return _joined(lines, *limits[0])
+
+
+def _joined(lines: Iterable[str], most_to_sign: int, most_other: int) -> str:
+    kept_lines = []
+    most = most_other
+    count = 0
+    for line in lines:
+        if words := _words(line):
+            most = most_to_sign if _SIGNATURE.search(words) else most_other
+        count = count + 1 if line in ("", LINE_BREAK) else 0
+        if count <= most:
+            kept_lines.append(_limited_breaks(line, most))
+    text = "\n".join(kept_lines)
+    return text + LINE_BREAK if text.endswith("\n") else text  # a form would strip empty lines at the end
+
+
+def _limited_breaks(line: str, most: int) -> str:
+    """Shorten the runs of line breaks in a row. Words that follow one keep a line of their own."""
+    return _BREAKS.sub(lambda run: LINE_BREAK * min(run[1].count(LINE_BREAK), most or bool(run[2])), line)
+
+
+def _line_count(text: str) -> int:
+    return max(1, ceil(width_of(text) / _LINE_LENGTH))
+
+
+def _height(text: str) -> float:
+    """Estimate the printed lines of a text."""
+    return sum(map(_block_height, blocks_of(text)))
+
+
+def _block_height(block: Block) -> float:
+    if not isinstance(block, Grid):
+        return sum(_line_count(f"　　{line}") for line in block.text.split("\n"))
+    lines = (max(count, 1.5 * (index in block.empty_rows)) for index, count in enumerate(block.line_counts))
+    return sum(_CELL_LINE * count + _ROW_BORDERS for count in lines)
