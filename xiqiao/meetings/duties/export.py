@@ -85,9 +85,9 @@ def task_cells(task: Task, days_late: int) -> list[Value]:
         "整改" if task.problem else "",
         task.owner_name,
         task.due_on.isoformat() if task.due_on else "没有定",
-        "已办结" if task.closed_on else "没有办结",
+        task.closed_label or "没有办结",
         days_late or None,
-        task.closed_on.isoformat() if task.closed_on else "",
+        task.closed_on.isoformat() if task.closed_on and not task.is_void else "",
         task.meeting.sitting.title,
         task.meeting.day.isoformat(),
     ]

@@ -234,7 +234,10 @@ def close_task_unchecked(
     task.closed_on = done_on or local(at).date()
     task.closing_note = note
     task.bump_version()
-    audit_log("task.closed", by=by, about=_logged_task(task), note=_logged_text(task, note))
+    if task.is_void:
+        audit_log("task.voided", by=by, about=_logged_task(task))
+    else:
+        audit_log("task.closed", by=by, about=_logged_task(task), note=_logged_text(task, note))
 
 
 def reopen_task(task: Task, reason: str, *, by: Person | None, at: datetime) -> None:
@@ -267,6 +270,8 @@ def due_text(task: Task) -> str:
 
 
 def _refuse_closed(task: Task) -> None:
+    if task.is_void:
+        raise RuleBroken("会议记录已经作废，任务不再办理。")
     if task.closed_on is not None:
         raise RuleBroken(f"任务{day(task.closed_on)}已经办结。")
 

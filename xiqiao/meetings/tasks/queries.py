@@ -45,11 +45,11 @@ def visible_tasks(person: Person) -> Select[Task]:
 def listed_tasks(person: Person, *, is_closed: bool | None, only_own: bool, only_rectifying: bool) -> Select[Task]:
     """Select the visible tasks for a list; with `only_rectifying` those of the 整改清单.
 
-    If `is_closed` is None, open and closed tasks are both listed.
+    If `is_closed` is None, open and closed tasks are both listed, and so are those that ended with a void record.
     """
     tasks = visible_tasks(person).options(*LISTED_TASK)
     if is_closed is not None:
-        tasks = tasks.where(Task.closed_on.is_not(None) if is_closed else Task.closed_on.is_(None))
+        tasks = tasks.where(Task.closed_on.is_not(None) if is_closed else Task.closed_on.is_(None), ~Task.is_void)
     if only_own:
         tasks = tasks.where(is_owner(person))
     return tasks.where(Task.problem != "") if only_rectifying else tasks

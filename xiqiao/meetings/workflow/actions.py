@@ -254,8 +254,8 @@ def void(meeting: Meeting, reason: str, *, by: Person | None, at: datetime) -> N
     mark_event_unrecorded(meeting.sitting.event_id, by=by, at=at)
     for task in meeting.tasks:
         if task.closed_on is None:
-            close_task_unchecked(task, "会议记录作废，不再办理。", by=by, at=at)
             task.is_void = True
+            close_task_unchecked(task, "会议记录作废，不再办理。", by=by, at=at)
     # Its tasks leave the agendas of later meetings, and `restore` does not put them back.
     db.session.execute(delete(item_to_task).where(item_to_task.c.task_id.in_([task.id for task in meeting.tasks])))
     audit_log("meeting.voided", by=by, about=meeting, reason=reason)
