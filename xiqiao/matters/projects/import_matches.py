@@ -8,12 +8,12 @@ from datetime import date
 from sqlalchemy import select
 
 from xiqiao.core.db import db
-from xiqiao.core.display.formatting import first_five
-from xiqiao.imports.importers import Action, RowOutcome, conflict
+from xiqiao.core.display.formatting import day, first_five
+from xiqiao.imports.importers import DOUBT, Action, RowOutcome, conflict
 from xiqiao.imports.models import Batch, BatchState, StagedRow
 from xiqiao.imports.tables.rows import Row
 from xiqiao.matters.models import Matter, MatterState, Track
-from xiqiao.matters.projects.rules import ProjectSnapshot, sheet_now
+from xiqiao.matters.projects.rules import ProjectSnapshot, list_of_year, sheet_now
 from xiqiao.matters.queries import WHOLE
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.unit_names import normalised_name
@@ -80,7 +80,9 @@ class KnownProjects:
         for known in of_unit:
             if _is_same_project(known, listed, year):
                 reason = f"{known.unit.short_name}已有这个项目（{known.label}）。是另一个的，请换个名称再传。"
-                return RowOutcome(Action.SAME, listed.name, row, reason=reason)
+                return RowOutcome(
+                    Action.SAME, listed.name, row, reason=reason, changes=_doubt_if_missing(known, list_year)
+                )
         for known in namesakes:
             # A candidate has no responsible unit yet, and may be registered for the town or for a village's branch.
             if known.is_unplanned and (known.unit.contains(listed.unit) or listed.unit.contains(known.unit)):
@@ -88,7 +90,7 @@ class KnownProjects:
                 return conflict(row, f"已经登记为候选，还没有定责（{known.label}）。{advice}")
         for known in of_unit:
             if known.starts_on.year < year:
-                return _continuation_outcome(row, known, year)
+                return _continuation_outcome(row, known, list_year)
         return None
 
     def namesake_warning(self, row: Row, listed: ListedProject) -> str:
@@ -153,8 +155,20 @@ def _continuation_outcome(row: Row, known: ListedProject, year: int) -> RowOutco
     if answer == _IS_NEW:
         return None
     if answer == _CONTINUES:
-        effect = "时限和资金仍按原计划。"
-        if known.has_ended_before(year):
-            effect = f"它已经结束，不列在{year}年的清单上。还要办的，请打开它，重新办理或者调整计划。"
-        return RowOutcome(Action.SAME, row.title, row, reason=f"接着办原来的（{known.label}），{effect}")
+        reason = f"接着办原来的（{known.label}），时限和资金仍按原计划。"
+        return RowOutcome(Action.SAME, row.title, row, reason=reason, changes=_doubt_if_missing(known, year))
     return conflict(row, "往年有同名的项目，请说明是接着办，还是新项目。", {question: [_CONTINUES, _IS_NEW]})
+
+
+def _doubt_if_missing(known: ListedProject, year: int) -> dict[str, tuple[str, str]]:
+    """Return the changes of a skipped row: a doubt if the stored project is not on the list of that year."""
+    if known.matter is None:
+        return {}
+    listed, _ = list_of_year(select(Matter).where(Matter.id == known.matter.id), year)
+    if listed:
+        return {}
+    if known.has_ended_before(year):
+        return {DOUBT: ("", f"它已经结束，不列在{year}年的清单上。还要办的，请打开它，重新办理或者调整计划。")}
+    missing = f"它的计划是{day(known.starts_on)}至{day(known.ends_on)}，不列在{year}年的清单上。"
+    is_registered = known.matter.begun_on.year <= year  # no plan puts it on a list from before its registration
+    return {DOUBT: ("", missing + ("要列上的，请打开它，点“调整计划”。" if is_registered else ""))}

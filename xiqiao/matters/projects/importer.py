@@ -12,6 +12,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day as day_text
+from xiqiao.imports.batches.preview import has_change
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import UNIT, Column
 from xiqiao.imports.cells.readers import Reader, lenient
@@ -71,6 +72,7 @@ class ProjectsImporter(ModelImporter):
     uncompared = Uncompared(
         "要改进度、资金、时限的，请在“重点项目”里打开那个项目，点“登记进展”或“调整计划”。",
         title="已有同名的，没有比对，不导入",
+        condition=~has_change(DOUBT),  # the others are listed apart, to be checked
     )
     #: Columns in the order of the exported list.
     columns = (
@@ -244,14 +246,29 @@ def _outcome(row: Row, units: ListedUnits, known_projects: KnownProjects, year: 
         )
     if period is None:
         changes[DOUBT] = ("", f"完成时限“{texts['ends_on'][:20]}”读不出日期，先按年底算。")
-    if namesake_warning:
+    if warnings := _missing_warning(plan, first=first, last=last, year=year, today=today) + namesake_warning:
         _, other_doubt = changes.get(DOUBT, ("", ""))
-        changes[DOUBT] = ("", namesake_warning + other_doubt)
+        changes[DOUBT] = ("", warnings + other_doubt)
     for column in ProjectsImporter.columns:
         if column.key not in ("name", "milestones", "brought") and plan[column.key]:
             value = str(plan[column.key])
             changes.setdefault(column.label, ("", money(Decimal(value)) if column.key in MONEY_COLUMNS else value))
     return RowOutcome(Action.NEW, name, row, changes=changes, plan=plan)
+
+
+def _missing_warning(plan: Mapping[str, Any], *, first: date, last: date, year: int, today: date) -> str:
+    """Say why `projects_of_year` will not have this new project on the list of that year; "" if it will."""
+    milestones = plan["milestones"]
+    is_all_reached = all(is_reached for *_, is_reached in milestones)
+    is_done = plan["is_done"] or (is_all_reached and any(on == last.isoformat() for on, *_ in milestones))
+    missing = f"不列在{year}年的清单上。"
+    if is_done and (done_year := min(last, today).year) < year:
+        return f"按{done_year}年已经完成算，{missing}不对的，请改表里的完成时限或进度。"
+    if first.year > year and not (is_done and year == today.year):
+        return f"按{first.year}年开始算，{missing}{year}年就开始的，请把完成时限写成起止时间，写明年份。"
+    if max(last.year, today.year) < year:
+        return f"完成时限在{last.year}年，{missing}{year}年还要办的，请改表里的完成时限。"
+    return ""
 
 
 def _plan(texts: Mapping[str, str], *, first: date, last: date, year: int, today: date) -> dict[str, Any]:
