@@ -10,6 +10,7 @@ from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, String, Text,
 from sqlalchemy.orm import Mapped, joinedload, mapped_column, relationship
 
 from xiqiao.audit.record import audit_log
+from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import Person, may, require_user
@@ -17,7 +18,11 @@ from xiqiao.core.db import NO_ID_REUSE, Model, db
 from xiqiao.core.descriptions import labelled_column
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.roles import BRANCH
 from xiqiao.files.models import File
+from xiqiao.members.register.name_conditions import has_name
+from xiqiao.members.register.queries import eligible_members
+from xiqiao.organisation.models import Unit
 
 
 class Artwork(Model):
@@ -69,9 +74,23 @@ def why_closed(event: Event, today: date) -> str:
     return f"收作品到{day(event.artworks_until)}为止，已经截止。" if today > event.artworks_until else ""
 
 
+def collecting_text(event: Event, today: date) -> str:
+    """Return the deadline for people without an account, and how they can still enter; "" without a deadline."""
+    if event.artworks_until is None:
+        return ""
+    advice = "" if why_closed(event, today) else "，没有账号的党员请交给本支部"
+    return f"到{short_day(event.artworks_until)}为止{advice}"
+
+
 def _refuse_chosen(artwork: Artwork) -> None:
     if artwork.is_chosen:
         raise RuleBroken("这件作品已经选用，不能再改；要改请联系举办单位。")
+
+
+def has_own_member(person: Person, name: str) -> bool:
+    """Return whether a member of this name is at a unit whose 书记 or 文书 the person is."""
+    units = db.session.scalars(select(Unit).where(Unit.id.in_(person.own_units(*BRANCH)))).all()
+    return any(db.session.scalar(select(eligible_members(unit).where(has_name(name)).exists())) for unit in units)
 
 
 def send_artwork(
@@ -85,16 +104,22 @@ def send_artwork(
     by: Person,
     at: datetime,
     today: date,
+    is_by_organiser: bool = False,
 ) -> Artwork:
     """Save changes to `artwork`, or a new work if it is None. Raises RuleBroken if closed, or if it was chosen.
 
     An empty `author` or `file` leaves the stored one; the author of a new work is then its sender. `today` is
-    checked against the deadline, and `at` is stored.
+    checked against the deadline, and `at` is stored. An organiser may correct a work at any time; once it is chosen,
+    only its author.
     """
-    if why_not := why_closed(event, today):
+    is_correction = is_by_organiser and artwork is not None
+    if not is_correction and (why_not := why_closed(event, today)):
         raise RuleBroken(f"{why_not}您写的都还在下面，可以复制下来，问一问{event.unit.short_name}。")
     saved_artwork = artwork or Artwork(event_id=event.id, account_id=by.id, author=by.name, sent_at=at)
-    _refuse_chosen(saved_artwork)
+    if not is_correction:
+        _refuse_chosen(saved_artwork)
+    elif saved_artwork.is_chosen and (file or (title, text) != (saved_artwork.title, saved_artwork.text)):
+        raise RuleBroken("这件作品已经选用，只能改作者；要改别的，请先点“不再选用”。")
     saved_artwork.title = title
     saved_artwork.text = text
     if author:

@@ -4,12 +4,15 @@ from collections.abc import Iterator
 
 from flask import Blueprint, Response, abort, request
 from flask_login import current_user
+from wtforms import StringField, ValidationError
 
 from xiqiao.calendar.artworks.actions import (
     Artwork,
     artworks_of,
     choose_artwork,
     collecting_events,
+    collecting_text,
+    has_own_member,
     remove_artwork,
     send_artwork,
     why_closed,
@@ -17,7 +20,7 @@ from xiqiao.calendar.artworks.actions import (
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.queries import editable_event, read_event
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.authority import may, require
+from xiqiao.core.authority import holds_any, may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import field_of
@@ -25,6 +28,7 @@ from xiqiao.core.forms import Form
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import paginate
+from xiqiao.core.roles import BRANCH
 from xiqiao.files.store import send
 from xiqiao.files.upload_field import inspect_upload, store_upload, upload_field
 
@@ -32,22 +36,30 @@ ARTWORKS_URL = "/events/<int:event_id>/artworks"
 
 
 class ArtworkForm(Form):
-    """Form of a work. Only organisers have the field `author`, as they also enter works that came on paper."""
+    """Form of a work. Organisers may name any author, and a 书记 or 文书 one of their own members."""
 
     title = field_of(Artwork.title)
     text = field_of(Artwork.text, rows=8)
     upload = upload_field("文件或照片", "书法、摄影拍下来传，文章可以传 Word")
     author = field_of(Artwork.author)
     has_stored_file = False
+    #: Names that are accepted besides those of the sender's own members; None to accept any name.
+    accepted_authors: set[str] | None = None
+
+    def validate_author(self, field: StringField) -> None:
+        is_accepted = self.accepted_authors is None or field.data in self.accepted_authors
+        if not (is_accepted or has_own_member(current_user, field.data)):
+            raise ValidationError("本支部的名册里没有这个名字。别人的作品，请交给举办单位。")
 
     def missing_answers(self) -> Iterator[RuleBroken]:
-        if not (self.text.data or self.upload.data or self.has_stored_file):
+        if "text" in self and not (self.text.data or self.upload.data or self.has_stored_file):
             yield RuleBroken("请写上作品，或者选一个文件、一张照片。", "text")
 
 
 bp = Blueprint("artwork", __name__, url_prefix="/calendar")
 bp.add_app_template_global(artworks_of)
 bp.add_app_template_global(lambda event: why_closed(event, today()), "why_no_artwork")
+bp.add_app_template_global(lambda event: collecting_text(event, today()), "artwork_collecting_text")
 
 
 @bp.get("/artworks")
@@ -71,34 +83,53 @@ def edit(event_id: int, artwork_id: int | None = None) -> Response:
     received = inspect_upload()  # first, since it ends the transaction
     event = read_event(event_id)
     artwork = _editable_artwork(event, artwork_id) if artwork_id else None
-    form = ArtworkForm(obj=artwork, author=current_user.name)
-    file_name = artwork.file.name if artwork and artwork.file else ""
-    form.has_stored_file = bool(file_name)
-    if not may("keep_event", event):
-        del form.author
+    is_organiser = bool(may("keep_event", event))
+    is_correction = is_organiser and artwork is not None
+    form = _artwork_form(artwork, is_organiser=is_organiser)
+    file_name = artwork.file.name if artwork and artwork.file and "upload" in form else ""
     if form.validate_and_run(
         lambda: send_artwork(
             event,
             artwork,
-            title=form.title.data,
-            text=form.text.data,
+            title=form.data.get("title", artwork.title if artwork else ""),
+            text=form.data.get("text", artwork.text if artwork else ""),
             author=form.data.get("author", ""),
             by=current_user,
             at=now(),
             today=today(),
             file=store_upload(received),
+            is_by_organiser=is_organiser,
         )
     ):
-        flash_message("已收到。选用以前，只有您和举办单位看得到。")
+        flash_message("已保存。" if is_correction else "已收到。选用以前，只有您和举办单位看得到。")
         return redirect_to("event.show", event_id=event_id, _anchor="artworks")
+    event = read_event(event_id)  # read again, since a refusal rolls the transaction back
     return render_page(
         "calendar/artworks/artwork_edit.html",
         form.status,
         form=form,
-        event=read_event(event_id),  # read again, since a refusal rolls the transaction back
+        event=event,
+        artwork=artwork,
         artwork_id=artwork_id,
         file_name=file_name,
+        why_closed="" if is_correction else why_closed(event, today()),
     )
+
+
+def _artwork_form(artwork: Artwork | None, *, is_organiser: bool) -> ArtworkForm:
+    """Return the form with the fields that the signed-in person may fill in."""
+    form = ArtworkForm(obj=artwork, author=current_user.name)
+    form.has_stored_file = bool(artwork and artwork.file)
+    if is_organiser:
+        # A form that was opened before the choice keeps its fields, so that a change of them is refused and not lost.
+        if artwork and artwork.is_chosen and "title" not in request.form:
+            form.drop("title", "text", "upload")
+    elif holds_any(current_user, BRANCH):
+        form.author.description = "替本支部党员交的，写这名党员的姓名"
+        form.accepted_authors = {current_user.name, artwork.author if artwork else ""}
+    else:
+        form.drop("author")
+    return form
 
 
 @bp.get(f"{ARTWORKS_URL}/<int:artwork_id>/file")
