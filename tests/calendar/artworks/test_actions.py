@@ -11,6 +11,7 @@ from tests.files.samples import photograph
 from tests.log import logged
 from xiqiao.calendar.artworks.actions import collecting_events, send_artwork, why_closed
 from xiqiao.calendar.days.texts import near_day_text
+from xiqiao.calendar.models import EventState
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -123,7 +124,7 @@ def test_organiser_can_submit_an_artwork_on_behalf_of_its_author(visitor):
     loaded(2).artworks_until = today()
     assert "关树根" not in feng.open("/calendar/events/2")
     assert feng.open(SEND).form(SEND)["fields"]["author"] == "冯月好"
-    assert "author" not in visitor("jie").open(SEND).form(SEND)["fields"], "he plans for another village"
+    visitor("jie").fill_in(SEND, **POEM, author="关树根", status=422)  # he plans for another village
     feng.open(f"{EVENT}/artworks/1/file", status=404)
 
 
@@ -154,3 +155,66 @@ def test_desk_shows_a_reminder_to_choose_artworks_for_30_days_after_the_deadline
     first.is_chosen = False
     cancel_event(event, "台风")
     assert todo("feng", "作品") == []
+
+
+def test_clerk_enters_a_work_only_under_her_own_name_or_that_of_her_member(visitor, context):
+    url = f"/calendar/events/{published('西樵镇', artworks_until=soon(3)).id}"
+    send = f"{url}/artworks/new"
+    feng = visitor("feng")
+    for author in ("谭永福", "查无此人"):
+        refusal = feng.fill_in(send, **POEM, author=author, status=422)
+        assert ("本支部的名册里没有这个名字" in refusal, "灯连渔火夜生凉" in refusal) == (True, True)
+    feng.fill_in(send, title="桑基", text="一", author="罗耀祥")
+    feng.fill_in(send, title="鱼塘", text="二")
+    feng.fill_in(send, title="旧表单", text="三", author=None)
+    lin = visitor("lin")
+    lin.fill_in(send, title="纸上的", text="四", author="关树根")
+    assert "桑基 罗耀祥 已收到 一" in lin.open(url).words
+    assert [words in lin.open(url).words for words in ("鱼塘 冯月好", "旧表单 冯月好", "纸上的 关树根")] == [True] * 3
+    lin.fill_in(f"{url}/artworks/1/edit", author="罗耀祥夫妇")
+    feng.fill_in(f"{url}/artworks/1/edit", title="桑基图")
+    feng.fill_in(f"{url}/artworks/1/edit", author=None)  # a form without that field
+    assert "桑基图 罗耀祥夫妇" in feng.open(url).words
+    for login in ("hebo", "liang"):
+        assert "author" not in visitor(login).open(send).form(send)["fields"], login
+
+
+@pytest.mark.parametrize("state", [EventState.PUBLISHED, EventState.HELD])
+def test_after_the_deadline_only_the_organiser_corrects_a_work(visitor, hebo, state):
+    edit = f"{EVENT}/artworks/1/edit"
+    page = hebo.open(edit)
+    take_works(-1)
+    loaded(1).state = state
+    assert ("已收到" in hebo.open(EVENT), "未选用" in hebo.open(EVENT), edit in hebo.open(EVENT)) == (
+        True,
+        False,
+        False,
+    )
+    hebo.submit(page, edit, title="自己改的", status=422)
+    feng = visitor("feng")
+    assert edit in feng.open(EVENT)
+    feng.fill_in(edit, title="塘边月色", author="何炳坤等")
+    assert "塘边月色 何炳坤等 已收到" in hebo.open(EVENT).words
+    feng.post(SEND, **POEM, author="关树根", status=422)
+
+
+def test_organiser_corrects_only_the_author_of_a_chosen_work(visitor, hebo):
+    feng, edit = visitor("feng"), f"{EVENT}/artworks/1/edit"
+    earlier_page = feng.open(edit)
+    feng.post(f"{EVENT}/artworks/1/choice", chosen="y")
+    take_works(-1)
+    assert "只能改作者；" in feng.submit(earlier_page, edit, text="换了一首", status=422)
+    assert "更正作者" in feng.open(EVENT)
+    assert not {"title", "text"} & feng.open(edit).form(edit)["fields"].keys()
+    assert "请填写作者" in feng.fill_in(edit, author="", status=422)
+    feng.fill_in(edit, author="关树根")
+    assert "鱼塘月色 关树根 入选 月照桑基水满塘" in visitor("mai").open(EVENT).words
+
+
+def test_notice_and_its_link_say_who_takes_works_until_the_deadline(visitor, context):
+    event = published(artworks_until=today())
+    paths = (f"/calendar/events/{event.id}/text", f"/calendar/events/{event.id}/poster", f"/p/{event.uid}")
+    for until, is_advised in ((today(), True), (soon(-1), False)):
+        loaded(event.id).artworks_until = until
+        for path in paths:
+            assert ("没有账号的党员请交给本支部" in visitor("feng").open(path)) == is_advised, path

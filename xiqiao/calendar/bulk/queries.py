@@ -1,7 +1,7 @@
 """Queries about acts on many events, and about the state of each event in them."""
 
 from collections.abc import Sequence
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, or_, select
@@ -9,7 +9,7 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.bulk.models import Act, ActEvent, ActEventState, ActKind, ActState
 from xiqiao.calendar.events.series import Series
-from xiqiao.calendar.models import OPEN_STATES, Event
+from xiqiao.calendar.models import OPEN_STATES, Event, SignUp, SignUpState
 from xiqiao.calendar.settings import REVOCABLE_FOR
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.db import db
@@ -77,6 +77,18 @@ def units_by_outcome(act: Act) -> tuple[Sequence[str], Sequence[str]]:
         for outcome in (is_as_wanted, ~is_as_wanted)
     )
     return succeeded, failed
+
+
+def voided_sign_up_days(act: Act) -> list[date]:
+    """Return the day that a move of one day's events has left, or its undo, if people had signed up for it."""
+    if act.kind is not ActKind.MOVE or act.asked["day"] is None:
+        return []
+    is_undo = act.state is ActState.UNDONE
+    left_day = date.fromisoformat(act.asked["day"]) + timedelta(days=act.asked["by_days"] if is_undo else 0)
+    states = [ActEventState.UNDONE] if is_undo else [ActEventState.DONE, ActEventState.WAITING]
+    event_ids = select(ActEvent.event_id).where(ActEvent.act_id == act.id, ActEvent.state.in_(states))
+    days = select(SignUp.day).where(SignUp.event_id.in_(event_ids), SignUp.state != SignUpState.WITHDRAWN)
+    return list(db.session.scalars(days.where(SignUp.day == left_day).limit(1)))
 
 
 def visible_acts(person: Person) -> Select[Act]:

@@ -6,8 +6,9 @@ from datetime import date, timedelta
 from xiqiao.calendar.bulk.models import OWN_HALL, Act, ActKind, ActState
 from xiqiao.calendar.bulk.selection import Selection
 from xiqiao.calendar.days.texts import month_day, short_day
+from xiqiao.calendar.replies.sign_ups import sign_up_again_text
 from xiqiao.core.clock import local
-from xiqiao.core.display.formatting import first_five
+from xiqiao.core.display.formatting import brief_day, first_five
 
 #: Most units that a message usually names.
 MOST_NAMED = 12
@@ -30,12 +31,18 @@ def title_of(kind: ActKind, selection: Selection, reason: str, *, by_days: int, 
     return f"{reason_text}{selection.days_text} → {new_day_text}，{selection.units}"
 
 
-def message(act: Act, units: Sequence[str], unchanged_units: Sequence[str], lacking: Sequence[str] = ()) -> str:
+def message(
+    act: Act,
+    units: Sequence[str],
+    unchanged_units: Sequence[str],
+    lacking: Sequence[str] = (),
+    voided_days: Sequence[date] = (),
+) -> str:
     """Return the text for the groups, complete without a link.
 
     The text is "" if there is nothing to tell, or if the events are on several days. The arguments are names of units:
     the act changed events of `units`, and left events of `unchanged_units` as they were. The units in `lacking` still
-    need another hall or lecturer.
+    need another hall or lecturer. The act voided sign-ups for the `voided_days`.
     """
     is_undo = act.state is ActState.UNDONE
     if act.state is ActState.UNDOING or (unchanged_units and not units):
@@ -44,6 +51,8 @@ def message(act: Act, units: Sequence[str], unchanged_units: Sequence[str], lack
     lines = [line for line in lines_of(act, is_undo=is_undo) if line]
     if not lines:
         return ""
+    if voided_days:
+        lines.append(f"{sign_up_again_text(map(brief_day, voided_days))}。")
     lines += _unit_lines(act, units, unchanged_units)
     if lacking and not is_undo:
         lines.append(f"{first_five(lacking)}的地点或讲师另行通知。")

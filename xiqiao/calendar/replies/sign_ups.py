@@ -3,17 +3,19 @@
 Only one request writes at a time (`core.transactions`), so nobody can take a place between the count and the sign-up.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from sqlalchemy import ColumnElement, Select, and_, bindparam, func, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.audit.record import actor_name, audit_log
+from xiqiao.calendar.days.texts import clock_text
 from xiqiao.calendar.models import Audience, Event, SignUp, SignUpState
 from xiqiao.calendar.replies.actions import may_answer, refuse_late
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import brief_day
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.storage.statements import built_once
 from xiqiao.members.models import Member
@@ -138,3 +140,38 @@ def sign_ups_of(event: Event) -> list[SignUp]:
     rows = db.session.scalars(_current_sign_ups(event.id).options(joinedload(SignUp.member)))
     order = list(SignUpState)
     return sorted(rows, key=lambda row: (order.index(row.state), row.number))
+
+
+def voided_sign_ups(event: Event) -> list[SignUp]:
+    """Return the last sign-up of each member who has not answered since a move voided it, oldest first."""
+    if event.audience is not Audience.OPEN or not event.sequence:
+        return []
+    query = select(SignUp).where(SignUp.event_id == event.id).options(joinedload(SignUp.member))
+    rows = db.session.scalars(query.order_by(SignUp.number)).all()
+    answered_ids = {row.member_id for row in rows if event.is_answered_by(row)}
+    last_rows = {row.member_id: row for row in rows if row.member_id not in answered_ids}
+    return [row for row in rows if last_rows.get(row.member_id) is row and row.state is not SignUpState.WITHDRAWN]
+
+
+def sign_up_warning(event_ids: Iterable[int] | Select[int]) -> str:
+    """Say, before these events are moved, that their sign-ups would be voided; "" if they have none."""
+    people = select(func.count(SignUp.member_id.distinct())).join(Event).where(Event.id.in_(event_ids))
+    count = db.session.scalar(people.where(SignUp.is_still_valid(), SignUp.state != SignUpState.WITHDRAWN))
+    return f"改到别的日子或完全错开的时段，{count} 人报的名就不算了，要来的得再报一次。" if count else ""
+
+
+def sign_up_again_text(times: Iterable[str]) -> str:
+    """Ask those who signed up for these times to do so again; "" without a time.
+
+    The times are named because sign-ups for the present time stay valid, even if they are older than the last move.
+    """
+    joined_times = "、".join(dict.fromkeys(times))
+    return joined_times and f"按{joined_times}报的名不算了，要来请再报一次"
+
+
+def voided_sign_ups_text(event: Event) -> str:
+    """Return the request to sign up again for the notice of an event; "" if nobody has to."""
+    return sign_up_again_text(
+        f"{brief_day(row.day)} {clock_text(row.starts_at)} " if row.day == event.day else brief_day(row.day)
+        for row in voided_sign_ups(event)
+    )

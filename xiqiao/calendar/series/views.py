@@ -4,9 +4,12 @@ from types import SimpleNamespace
 
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
+from sqlalchemy import select
 
 from xiqiao.calendar.events.series import Series, coming_days, preview_of, refusing_events, series_inside, series_or_404
+from xiqiao.calendar.models import Event
 from xiqiao.calendar.planning.unit_choice import unit_choice_page, unit_to_plan_for
+from xiqiao.calendar.replies.sign_ups import sign_up_warning
 from xiqiao.calendar.series.actions import ask_for_replies, change_following, end_series, plan_series
 from xiqiao.calendar.series.forms import (
     SeriesForm,
@@ -92,7 +95,8 @@ def change(series_id: int) -> Response:
     if form.validate_and_run(lambda: _preview_or_save(form, series.unit), values) and form.action_result:
         flash_message("已调整。以前的活动不变。")
         return redirect_to("series.show", series_id=form.action_result.id)
-    return render_page("calendar/series/series_edit.html", form.status, form=form, series=series)
+    warning = sign_up_warning(select(Event.id).where(Event.series_id == series_id, Event.starts_at > now()))
+    return render_page("calendar/series/series_edit.html", form.status, form=form, series=series, warning=warning)
 
 
 @bp.post("/<int:series_id>/replies")

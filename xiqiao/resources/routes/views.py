@@ -131,7 +131,7 @@ def show_outside(code: str) -> Response:
     if route_id is None or not is_proved(code, CODE_PURPOSE, key=route_id, nonce=NO_NONCE):
         abort(404)
     return render_page(
-        "resources/routes/public_route.html", route=one_or_404(routes(), route_id), stop_texts=stop_texts
+        "resources/routes/public_route.html", route=one_or_404(routes(), route_id), today=today(), stop_texts=stop_texts
     )
 
 
