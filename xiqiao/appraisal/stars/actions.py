@@ -1,18 +1,21 @@
 """Register later changes of a star: checks, rectification, downgrade and removal."""
 
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date, datetime
 
 from xiqiao.appraisal.models import ChangeKind, StarChange, Station
 from xiqiao.appraisal.rounds.rules import STARS
-from xiqiao.appraisal.stars.queries import star_records
+from xiqiao.appraisal.stars.queries import records_to_recheck, star_records
 from xiqiao.appraisal.stars.record import LEVEL_CHANGES, StarRecord
+from xiqiao.appraisal.stations.names import distinct_names
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import local
 from xiqiao.core.db import db
-from xiqiao.core.display.formatting import day
-from xiqiao.core.exceptions import RuleBroken, VersionConflict
+from xiqiao.core.display.formatting import day, first_five
+from xiqiao.core.exceptions import RuleBroken, VersionConflict, refuse_all
+from xiqiao.core.text.lists import grouped_rows
 
 #: Changes for which a person chooses the new level.
 CHOSEN_LEVEL_CHANGES = (ChangeKind.DOWNGRADE, ChangeKind.CORRECTION)
@@ -40,7 +43,8 @@ def change_star(
     star_record = present_record(station)
     if drawn_from != star_record.version:
         raise VersionConflict
-    _refuse_wrong_day(star_record, since, today=local(at).date())
+    if refusal := _why_wrong_day(star_record, since, today=local(at).date()):
+        raise RuleBroken(refusal, "since")
     _refuse_impossible_kind(star_record, kind)
     if deadline and deadline <= since:
         raise RuleBroken("整改期限要晚于登记日期。", "deadline")
@@ -65,6 +69,29 @@ def change_star(
     return change
 
 
+def pass_rechecks(versions: Mapping[int, int], since: date, reason: str, *, by: Person, at: datetime) -> None:
+    """Register a passed yearly check for each of these stations, or for none. Raises VersionConflict, RuleBroken.
+
+    `versions` has the version of each star record by station id.
+    """
+    today = local(at).date()
+    due_records = records_to_recheck(today)
+    records = [record for record in due_records if versions.get(record.station.id) == record.version]
+    if len(records) != len(versions):
+        raise VersionConflict
+    names = distinct_names(record.station.place for record in due_records)
+    names_by_refusal = grouped_rows(
+        (_why_wrong_day(record, since, today=today), names[record.station.place_id]) for record in records
+    )
+    refuse_all(
+        RuleBroken(f"{first_five(refused_names)}：{refusal}这次一个也没有登记。", "since")
+        for refusal, refused_names in names_by_refusal.items()
+        if refusal
+    )
+    for record in records:
+        change_star(record.station, ChangeKind.RECHECK, since, reason, drawn_from=record.version, by=by, at=at)
+
+
 def _refuse_impossible_kind(star_record: StarRecord, kind: ChangeKind) -> None:
     if kind in star_record.possible_kinds:
         return
@@ -73,14 +100,15 @@ def _refuse_impossible_kind(star_record: StarRecord, kind: ChangeKind) -> None:
     raise RuleBroken(f"这个站点的星级现在不能登记“{kind.label}”。")
 
 
-def _refuse_wrong_day(star_record: StarRecord, since: date, *, today: date) -> None:
-    """Refuse a change in the future, or before the decision or the last change."""
+def _why_wrong_day(star_record: StarRecord, since: date, *, today: date) -> str | None:
+    """Return a refusal for a change in the future, or before the decision or the last change."""
     if since > today:
-        raise RuleBroken("日期在今天以后。", "since")
+        return "日期在今天以后。"
     if since < star_record.decided_on:
-        raise RuleBroken("日期早于定级。", "since")
+        return "日期早于定级。"
     if star_record.unwithdrawn_changes and since < star_record.unwithdrawn_changes[-1].since:
-        raise RuleBroken("日期早于上一次登记。", "since")
+        return "日期早于上一次登记。"
+    return None
 
 
 def confirm_change(station: Station, change_id: int, *, by: Person, at: datetime) -> None:

@@ -8,12 +8,11 @@ from flask import url_for
 from sqlalchemy import Select, func, select, tuple_
 from sqlalchemy.orm import joinedload
 
-from xiqiao.appraisal.models import PastStar, Round, StarChange, Station
-from xiqiao.appraisal.results.models import Decision, Result, ResultSet
+from xiqiao.appraisal.models import PastStar, Station
 from xiqiao.appraisal.rounds.rules import STARS
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import VALID_YEARS
-from xiqiao.appraisal.stars.queries import star_records
+from xiqiao.appraisal.stars.queries import STAR_TABLES, star_records
 from xiqiao.appraisal.stars.record import StarRecord, StarReminder
 from xiqiao.appraisal.stations.names import distinct_names
 from xiqiao.appraisal.texts import short_title
@@ -21,11 +20,10 @@ from xiqiao.core.authority import may
 from xiqiao.core.db import db
 from xiqiao.core.papers.blocks import Table
 from xiqiao.core.storage.cache import cached
-from xiqiao.organisation.models import Unit, first_level_of, path_order
+from xiqiao.organisation.models import first_level_of, path_order
 from xiqiao.organisation.queries import village_names
 from xiqiao.resources.models import Place, PlaceKind
 from xiqiao.resources.queries import places
-from xiqiao.rulebook.models import RuleRow
 from xiqiao.rulebook.queries import in_force
 
 
@@ -74,7 +72,7 @@ def _held_stars(day: date, may_read: Callable[[Station], bool]) -> tuple[list[St
     return [record for record in latest.values() if record.is_held(day)], past_stars
 
 
-@cached(Round, Station, Unit, Place, Decision, ResultSet, Result, StarChange, PastStar, RuleRow)
+@cached(*STAR_TABLES, PastStar)
 def station_stars(day: date) -> tuple[int, ...]:
     """Return the star of each service station, 0 for none, also unpublished ones: for the office and its readers."""
     in_use = places(day).where(Place.kind == PlaceKind.SERVICE_STATION).with_only_columns(Place.id)
@@ -85,6 +83,15 @@ def station_stars(day: date) -> tuple[int, ...]:
         if record.station.round.category.place_kind is PlaceKind.SERVICE_STATION:
             stars[record.station.place_id] = record.star
     return tuple(stars.values())
+
+
+def stars_by_kind(day: date) -> list[tuple[PlaceKind, int]]:
+    """Return the kind and the star of each place that holds one, also an unpublished one."""
+    records, past_stars = _held_stars(day, lambda _station: True)
+    return [
+        *((record.station.round.category.place_kind, record.star) for record in records),
+        *((past_star.place.kind, past_star.star) for past_star in past_stars),
+    ]
 
 
 def town_table(day: date) -> Table:

@@ -1,20 +1,22 @@
 """现有星级 as a picture: the targets of 百十一, and the places by village. It has no scores and no order of merit."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
 
 from flask import url_for
 
+from xiqiao.appraisal.models import PastStar
 from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.appraisal.settings import MODEL_CENTRE_STAR, TARGET_NAMES, TARGETS
-from xiqiao.appraisal.stars.lists import PresentStar, present_stars
-from xiqiao.appraisal.stars.queries import present_records
-from xiqiao.appraisal.stars.record import StarReminder
+from xiqiao.appraisal.stars.lists import PresentStar, present_stars, stars_by_kind
+from xiqiao.appraisal.stars.queries import STAR_TABLES, present_records
+from xiqiao.appraisal.stars.record import TO_RECHECK, StarReminder
 from xiqiao.core.authority import may
 from xiqiao.core.db import db
+from xiqiao.core.storage.cache import cached
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.organisation.models import first_level_of, path_order
 from xiqiao.organisation.queries import village_names
@@ -49,6 +51,10 @@ class StarPicture:
     sources: Sequence[str]
     has_imported_stars: bool
 
+    @property
+    def has_due_rechecks(self) -> bool:
+        return any(reminder.text == TO_RECHECK for reminder in self.reminder_counts)
+
 
 def star_picture(day: date) -> StarPicture | None:
     """Return the picture of the stars that the signed-in person may read; None if there are none."""
@@ -58,21 +64,32 @@ def star_picture(day: date) -> StarPicture | None:
     lines = sorted([*starred, *_starless(day, starred)], key=lambda line: (path_order(line.unit_path), line.place_id))
     stations = [line for line in lines if line.kind is PlaceKind.SERVICE_STATION]
     model_star = in_force(MODEL_CENTRE_STAR, day)
-    reached = [line for line in starred if line.kind is not PlaceKind.SERVICE_CENTRE or line.star >= model_star]
-    reached_by_kind = Counter(line.kind for line in reached)
-    targets = (
-        Target(TARGET_NAMES[category], reached=reached_by_kind[category.place_kind], aim=in_force(target, day))
-        for category, target in TARGETS.items()
-    )
+    centres = [line for line in starred if line.kind is PlaceKind.SERVICE_CENTRE]
     return StarPicture(
-        targets=[target for target in targets if target.aim],
+        targets=_targets([(line.kind, line.star) for line in starred], model_star, day),
         villages=grouped_rows((line.village, line) for line in stations),
         centres_and_parks=[line for line in lines if line.kind is not PlaceKind.SERVICE_STATION],
-        model_villages=frozenset(line.village for line in reached if line.kind is PlaceKind.SERVICE_CENTRE),
+        model_villages=frozenset(line.village for line in centres if line.star >= model_star),
         star_counts=sorted(Counter(line.star for line in stations).items(), reverse=True),
         reminder_counts=Counter(reminder._replace(deadline=None) for line in lines for reminder in line.reminders),
         sources=list(dict.fromkeys(line.source for line in starred)),
         has_imported_stars=any(line.valid_until is None for line in starred),
+    )
+
+
+@cached(*STAR_TABLES, PastStar)
+def town_targets(day: date) -> tuple[Target, ...]:
+    """Return the targets as 现有星级 shows them to the office and its readers."""
+    return _targets(stars_by_kind(day), in_force(MODEL_CENTRE_STAR, day), day)
+
+
+def _targets(stars: Iterable[tuple[PlaceKind, int]], model_star: int, day: date) -> tuple[Target, ...]:
+    """Return the targets that the town has set. Any star counts, but a centre needs `model_star`."""
+    reached = Counter([kind for kind, star in stars if kind is not PlaceKind.SERVICE_CENTRE or star >= model_star])
+    return tuple(
+        Target(TARGET_NAMES[category], reached=reached[category.place_kind], aim=aim)
+        for category, target in TARGETS.items()
+        if (aim := in_force(target, day))
     )
 
 

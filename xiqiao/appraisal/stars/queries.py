@@ -15,10 +15,13 @@ from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.storage.cache import cached
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.organisation.models import Unit
+from xiqiao.organisation.models import Unit, path_order
 from xiqiao.resources.models import Place
 from xiqiao.rulebook.models import RuleRow
 from xiqiao.rulebook.queries import in_force
+
+#: Tables that `star_records` reads.
+STAR_TABLES = (Round, Station, Unit, Place, Decision, ResultSet, Result, StarChange, RuleRow)
 
 
 def star_records(place_id: int | None = None, *, with_place_units: bool = False) -> list[StarRecord]:
@@ -114,7 +117,7 @@ def present_records() -> list[StarRecord]:
     return [star_record for star_record in star_records() if star_record.replaced_on is None]
 
 
-@cached(Round, Station, Unit, Place, Decision, ResultSet, Result, StarChange, RuleRow)
+@cached(*STAR_TABLES)
 def reminder_counts(today: date) -> Mapping[str, int]:
     """Count the stars with a due yearly check and those with an overdue rectification, by reminder text."""
     valid_records = [star_record for star_record in present_records() if star_record.is_held(today)]
@@ -122,6 +125,23 @@ def reminder_counts(today: date) -> Mapping[str, int]:
         TO_RECHECK: sum(star_record.is_recheck_due(today) for star_record in valid_records),
         OVERDUE: sum(star_record.is_overdue(today) for star_record in valid_records),
     }
+
+
+@cached(*STAR_TABLES)
+def overdue_deadlines(today: date) -> tuple[date, ...]:
+    """Return the deadline of each rectification that 现有星级 marks as overdue, even beside an expired star."""
+    records = [record for record in present_records() if record.star and record.station.place.is_in_use(today)]
+    return tuple(record.deadline for record in records if record.deadline and record.is_overdue(today))
+
+
+def records_to_recheck(today: date) -> list[StarRecord]:
+    """Return the stars whose yearly check is due, by village, except those with a rectification or a waiting change."""
+    records = [
+        record
+        for record in star_records(with_place_units=True)
+        if record.is_held(today) and record.is_recheck_due(today) and not (record.deadline or record.unconfirmed_change)
+    ]
+    return sorted(records, key=lambda record: (path_order(record.station.place.unit.path), record.station.place_id))
 
 
 def unconfirmed_changes() -> list[tuple[Station, StarChange]]:

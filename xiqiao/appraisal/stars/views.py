@@ -11,17 +11,26 @@ from wtforms.validators import NumberRange, Optional
 from xiqiao.appraisal.models import ChangeKind, StarChange
 from xiqiao.appraisal.queries import newest_rounds, station_for
 from xiqiao.appraisal.rounds.rules import STARS
-from xiqiao.appraisal.stars.actions import CHOSEN_LEVEL_CHANGES, change_star, confirm_change, present_record
+from xiqiao.appraisal.stars.actions import (
+    CHOSEN_LEVEL_CHANGES,
+    change_star,
+    confirm_change,
+    pass_rechecks,
+    present_record,
+)
 from xiqiao.appraisal.stars.lists import past_stars_in, past_years, town_table
 from xiqiao.appraisal.stars.picture import star_picture
-from xiqiao.appraisal.stars.queries import past_stars_of, star_records
+from xiqiao.appraisal.stars.queries import past_stars_of, records_to_recheck, star_records
 from xiqiao.appraisal.stars.record import LEVEL_CHANGES, StarRecord
+from xiqiao.appraisal.stations.names import distinct_names
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import ChosenField, DayField, DeadlineField, choices, not_blank, text_field
 from xiqiao.core.filters import QueryForm, page_number
-from xiqiao.core.forms import EditForm, form_view
+from xiqiao.core.forms import EditForm, Form, form_view
+from xiqiao.core.http.ids import ticked_ids
 from xiqiao.core.labels import TownText
 from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 from xiqiao.core.paging import paginate
@@ -61,6 +70,13 @@ class StarChangeForm(EditForm):
         return form
 
 
+class RechecksForm(Form):
+    """Day and basis of the yearly check of many stations. The template adds the ticks and a version for each."""
+
+    since = DayField("复核日期", [not_blank("请填写日期。")], is_past=True)
+    reason = text_field("复核依据", 200, if_empty="请写明复核依据。", hint="记入每个站点的记录，所在单位看得到。")
+
+
 stars = Blueprint("star", __name__, url_prefix="/stars")
 
 
@@ -74,6 +90,33 @@ def index() -> Response:
         running=[round_ for round_ in rounds if not round_.is_finished],
         picture=star_picture(today()),
         today=today(),
+    )
+
+
+@stars.route("/rechecks", methods=["GET", "POST"])
+def rechecks() -> Response:
+    """Register a passed 年度复核 for the ticked stations."""
+    require("keep_rounds")
+    form = RechecksForm(data={"since": today()})
+    records = records_to_recheck(today())
+    versions = {key: request.form.get(f"version_{key}", 0, type=int) for key in ticked_ids()} if request.form else {}
+    names = distinct_names(record.station.place for record in records)
+
+    def save_rechecks() -> None:
+        if not versions:
+            raise RuleBroken("请勾选复核合格的站点。")
+        pass_rechecks(versions, since=form.since.data, reason=form.reason.data, by=current_user, at=now())
+
+    return form_view(
+        form,
+        save_rechecks,
+        f"已登记 {len(versions)} 个站点年度复核合格。",
+        back=(url_for("star.index"), "现有星级"),
+        template="appraisal/stars/rechecks.html",
+        records=records,
+        rows=[(record.station.id, names[record.station.place_id], STARS[record.star]) for record in records],
+        # A station that has changed since the page was drawn must be ticked anew.
+        ticked_ids={record.station.id for record in records if versions.get(record.station.id) == record.version},
     )
 
 

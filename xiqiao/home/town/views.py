@@ -7,6 +7,7 @@ from typing import Any
 from flask import Blueprint, Response, abort
 
 from xiqiao.appraisal.rounds.open_work import running_rounds
+from xiqiao.appraisal.stars.picture import town_targets
 from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.desk import TodoItem
@@ -18,6 +19,7 @@ from xiqiao.home.town.lines import (
     month_of,
     motion_items,
     overdue_and_soon,
+    overdue_star_items,
     round_items,
     star_items,
     task_items,
@@ -54,9 +56,10 @@ def town_page(month: Period, *, desk_lines: Sequence[TodoItem] = (), **context: 
     day = today()
     is_present = day in month
     running = running_rounds() if is_present else []
-    open_work = (
-        [*round_items(running, day), *task_items(day), *due_matter_items(day, day + TOWN_AHEAD)] if is_present else []
-    )
+    open_work: list[TodoItem] = []
+    if is_present:
+        open_work += [*round_items(running, day), *overdue_star_items(day)]
+        open_work += [*task_items(day), *due_matter_items(day, day + TOWN_AHEAD)]
     stuck, soon = overdue_and_soon((item for item in open_work if is_served(item.url)), day)
     decided = [*star_items(month), *motion_items(month), *(closed_matter_items(month) if is_on("matters") else ())]
     return render_page(
@@ -69,6 +72,7 @@ def town_page(month: Period, *, desk_lines: Sequence[TodoItem] = (), **context: 
         soon=soon,
         decided=sorted(decided, key=lambda item: item.due or date.min, reverse=True),
         main_jobs=main_jobs(day) if is_present else None,
+        targets=town_targets(day) if is_present else (),
         past_meetings=None if is_present else meeting_figures(month),
         rounds=[line.round for line in running if not line.is_signed],
         answers=answers_in_time(month) if is_on("matters") else None,
