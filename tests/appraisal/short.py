@@ -135,3 +135,15 @@ def scores() -> list[tuple[str, int]]:
     """Return score and computed star of each station of the last round, in the order of their entry."""
     results = sorted(results_of(valid_set(last_round()).id), key=lambda result: result.station_id)
     return [(f"{result.published:.2f}", result.computed_star) for result in results]
+
+
+def second_round(*, with_guests: bool = True) -> None:
+    """Begin round 2 with the table and judges of round 1. Its one station, of 东一, has the id 4."""
+    first = loaded(1)
+    new = new_round(first.category, first.year, "补评")
+    new.rubric = first.rubric
+    new.is_short = True
+    new.since, new.until = first.since, first.until
+    accounts = [judge.account for judge in first.judges if with_guests or not judge.account.is_guest]
+    begin_round(new, places=[place_of("东一")], accounts=accounts, guests=(), **office())
+    db.session.commit()

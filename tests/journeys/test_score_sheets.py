@@ -95,8 +95,8 @@ class TestWithoutANetwork:
         with gu.page.expect_download() as waiting:
             gu.press("导出到文件")
         path = waiting.value.path()
-        gu.page.get_by_label("不要这些评分，或者已经导出，退出").check()
-        gu.press("退出登录")
+        gu.page.get_by_label("放弃这些评分，或者已经导出，退出").check()
+        gu.press("放弃并退出")
         gu.arrives("登录")
         calm(gu)
         gu.enter("gu").open("/sheets/import")

@@ -12,7 +12,7 @@ from xiqiao.accounts.queries import name_order
 from xiqiao.appraisal.models import Judge, Round, Station, StationState
 from xiqiao.appraisal.panel.models import Absence, Assignment, Recusal, RecusalState
 from xiqiao.appraisal.results.models import Objection, ObjectionState
-from xiqiao.appraisal.rounds.stages import MARKS_SECRET
+from xiqiao.appraisal.rounds.stages import MARKS_SECRET, UNTIL_CLOSE
 from xiqiao.appraisal.rubrics.models import Category, RubricVersion, whole_rubrics
 from xiqiao.appraisal.sheets.queries import is_handed_in
 from xiqiao.core.authority import require, require_user
@@ -75,10 +75,14 @@ def role_holders(roles: Iterable[str], on: date) -> Select[int]:
 
 
 def appointable_accounts(round_: Round, on: date) -> Sequence[Account]:
-    """Return the accounts that hold the judge's role themselves, not as deputies, and were never on this panel."""
+    """Return the accounts that can join this panel and were never on it.
+
+    They hold the judge's role themselves, not as deputies, or are guests on a panel whose scoring has not closed.
+    """
+    seated_ids = select(Judge.account_id).join(Judge.round).where(Judge.left_at.is_(None), Round.stage.in_(UNTIL_CLOSE))
     judge_ids = role_holders(["judge"], on).where(Grant.delegated_from_id.is_(None))
     query = select(Account).where(
-        Account.id.in_(judge_ids),
+        or_(Account.id.in_(judge_ids), and_(Account.is_guest, Account.id.in_(seated_ids))),
         Account.disabled_at.is_(None),
         Account.id.not_in([judge.account_id for judge in round_.judges]),
     )

@@ -1,5 +1,6 @@
 /* Shows rejected marks and submissions above the stations, with buttons to resolve them. If two phones gave different
-   marks, one tap chooses either. If a station or round accepts no more marks, one notice covers all of them. */
+   marks, one tap chooses either. If a station or round accepts no more marks, one notice covers all of them.
+   Every button that deletes marks says 放弃: the office may yet undo what closed their sheet. */
 (function () {
   'use strict';
 
@@ -48,19 +49,19 @@
     var told = JSON.parse(link.getAttribute('data-told'));
     var way = told.mends ? [xiqiao.button('修改评分', function () { takeBack(link); })] : [];
     var box = xiqiao.notice('warn', link.getAttribute('data-place'), '已经在另一台设备上交了。这台上后来评的没有算进去' + (told.mends ? '，要算就点“修改评分”。' : '。'),
-      way.concat([xiqiao.button('不修改', function () { forget(records, photographs); })]));
+      way.concat([xiqiao.button('放弃这些评分', function () { forget(records, photographs); })]));
     box.insertBefore(listed(day, records, photographs), box.lastChild);
     return box;
   }
 
+  function whyWaiting(record) { return record.refusal + (record.closed ? '评过的还在这台手机里，恢复以后自动上传。' : ''); }
+
   function notTaken(day, records, photographs) {
     var details = listed(day, records, photographs);
     var told = records.filter(function (each) { return !each.stored; })[0];
-    var box = xiqiao.notice('warn', records[0].place, told ? told.refusal : '这一站现在不用您评了。', [
-      xiqiao.button('知道了', function () { forget(records, photographs); }),
-      xiqiao.button('重新上传', function () {
-        Promise.all(records.map(function (each) { return xiqiao.marks.settle(each, { state: 'waiting' }); })).then(xiqiao.queue.send);
-      })
+    var box = xiqiao.notice('warn', records[0].place, told ? whyWaiting(told) : '这一站现在不用您评了。', [
+      xiqiao.button('重新上传', function () { photographs.concat(records).forEach(xiqiao.queue.again); }),
+      xiqiao.button('放弃这些评分', function () { forget(records, photographs).then(xiqiao.queue.send); })
     ]);
     box.insertBefore(details, box.lastChild);
     return box;
@@ -71,7 +72,7 @@
   function toMend(day, record) {
     if (!xiqiao.dayCard(day, record)) {
       return xiqiao.notice('warn', record.place + '　' + record.title, record.refusal + '原来评的：' + said(day, record, record.entry) + (record.reason ? '（' + record.reason + '）' : ''), [
-        xiqiao.button('知道了', function () { forget([record], []).then(xiqiao.queue.send); })
+        xiqiao.button('放弃原来评的', function () { forget([record], []).then(xiqiao.queue.send); })
       ]);
     }
     return xiqiao.notice('warn', record.place + '　' + record.title, record.refusal, [
@@ -83,8 +84,16 @@
   /* Build the notice for a submission that reached the server too late. */
   function notHandedIn(record) {
     return xiqiao.notice('warn', record.place + '未提交', record.refusal || '这一站现在不用您评了。', [
-      xiqiao.button('知道了', function () { xiqiao.submissions.remove([record.key]).then(xiqiao.queue.tell); })
+      xiqiao.button('放弃提交', function () { xiqiao.submissions.remove([record.key]).then(xiqiao.queue.tell); })
     ]);
+  }
+
+  /* Fold the notices of several sheets with the same refusal into one, so that the stations of other rounds stay in sight. */
+  function folded(notices, record) {
+    if (notices.length === 1) return notices[0];
+    var box = xiqiao.notice('warn', notices.length + ' 个站点没有传上去', whyWaiting(record), []);
+    box.appendChild(make('details', {}, [make('summary', {}, ['查看各站'])].concat(notices)));
+    return box;
   }
 
   /* Render the notices into `place`. `marks`, `submissions` and `photographs` are the records of this account or of one
@@ -101,6 +110,12 @@
     var late = submissions.filter(function (each) { return each.state === 'refused' && !isOpen(each); });
     var sign = refused.map(function (each) { return each.key + each.at + isOpen(each) + !xiqiao.dayCard(day, each) + toldOf(linkOf(each.station)).submitted; }).concat(late.map(function (each) { return each.key; })).join();
     var groups = {};
+    var byRefusal = new Map();
+    function add(notice, record) {
+      if (!record.closed) return place.appendChild(notice);
+      if (!byRefusal.has(record.refusal)) byRefusal.set(record.refusal, { record: record, notices: [] });
+      byRefusal.get(record.refusal).notices.push(notice);
+    }
     if (place.getAttribute('data-drawn') === sign) return;
     place.setAttribute('data-drawn', sign);
     place.textContent = '';
@@ -108,11 +123,13 @@
       if (isOpen(each)) place.appendChild(each.stored ? twoMarks(day, each) : toMend(day, each));
       else (groups[each.station] = groups[each.station] || []).push(each);
     });
-    late.forEach(function (each) { place.appendChild(notHandedIn(each)); });
+    late.forEach(function (each) { if (!groups[each.station]) add(notHandedIn(each), each); });
     Object.keys(groups).forEach(function (name) {
       var link = linkOf(name);
       var pictures = photographs.filter(function (each) { return String(each.station) === name && each.state === 'refused'; });
-      place.appendChild(toldOf(link).submitted ? handedInElsewhere(day, groups[name], pictures, link, takeBack) : notTaken(day, groups[name], pictures));
+      if (toldOf(link).submitted) place.appendChild(handedInElsewhere(day, groups[name], pictures, link, takeBack));
+      else add(notTaken(day, groups[name], pictures), groups[name][0]);
     });
+    byRefusal.forEach(function (same) { place.appendChild(folded(same.notices, same.record)); });
   };
 })();

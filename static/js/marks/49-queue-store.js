@@ -38,6 +38,11 @@
       ...device,
       /* Resolve with the account's records or, if the store is lost, with those that were read last. */
       read: () => device.mine(stores[0]).then(remember, lose).then(() => [...(lastRead || [])]),
+      /* Resolve with whether anybody but this account has unsent records. If the store is unreadable, the flags tell. */
+      hasUnsentOfOthers: account => device.run('readonly', (transaction, give) => {
+        const request = transaction.objectStore(stores[0]).getAll();
+        request.onsuccess = () => give(request.result.some(record => !record.key.startsWith(`${account}/`) && isUnsent(record)));
+      }).catch(() => withFlag(storage => Object.keys(storage).some(flag => flag.startsWith(`${name}/unsent/`) && !flag.endsWith(`/${account}`)))),
       lastRead: key => (lastRead || []).find(record => record.key === key),
       /* Write a record of a lost store, or delete it if `record` is missing, as soon as a page can open the store. */
       writeLater: (key, record) => {

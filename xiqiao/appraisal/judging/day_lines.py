@@ -1,7 +1,7 @@
 """Rows of 今天的评分: a judge's stations, with the data from which the page's scripts draw the sheets."""
 
 from collections import Counter, defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -50,12 +50,15 @@ class DayLine:
     sheet_data: Mapping[str, Any]
 
 
-def day_lines(account_id: int, only_round_id: int | None = None) -> list[DayLine]:
-    """Return the stations on this person's page, from all rounds in which they judge, or from only one.
+def day_lines(
+    account_id: int, only_round_id: int | None = None, reaches_round: Callable[[int], bool] = lambda _round_id: True
+) -> list[DayLine]:
+    """Return the stations on this person's page, from all their rounds that the session reaches, or from only one.
 
     Unsubmitted sheets come first; among them today's visits; and among those the sheets that have marks.
     """
-    seats = db.session.scalars(own_judges(account_id).where(Round.stage.in_(MARKING)))
+    query = own_judges(account_id).where(Round.stage.in_(MARKING))
+    seats = [seat for seat in db.session.scalars(query) if reaches_round(seat.round_id)]
     judges = [judge for judge in seats if judge.is_active and only_round_id in (None, judge.round_id)]
     open_lines = [(judge, line) for judge in judges for line in sheet_lines(judge) if _is_to_fill_in(judge, line)]
     indicators = {round_: sheet_indicators(round_) for round_ in {judge.round for judge, _ in open_lines}}

@@ -39,7 +39,7 @@ bp = Blueprint("day", __name__, url_prefix="/sheets/day")
 @cached_by_phones(CACHE_HEADER, CACHE_SECONDS)
 def show() -> Response:
     require("list_rounds")
-    lines = day_lines(current_user.id, only_round_id=current_user.slip_round_id)
+    lines = day_lines(current_user.id, reaches_round=current_user.reaches_round)
     unfinished_rounds = {day_line.judge.round for day_line in lines if not day_line.sheet_line.is_submitted}
     # One set of blank cards for each rubric, which the scripts copy for each station.
     rubrics = {

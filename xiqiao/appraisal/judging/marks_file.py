@@ -8,6 +8,7 @@ from datetime import datetime
 from typing import Any, NamedTuple
 
 from xiqiao.accounts.models import Account
+from xiqiao.appraisal.panel.slips import why_seat_closed
 from xiqiao.appraisal.sheets.entries import save_entries, with_current_ids
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet
 from xiqiao.appraisal.sheets.models import ScoreSheet
@@ -101,6 +102,9 @@ def _save_sheet(
     station_id: int, token: str, entries: Mapping[int, MarkEntry], *, by: Account, at: datetime
 ) -> list[ImportedMark]:
     """Save the marks of one sheet. Return an outcome for each, or a single one if the whole sheet is refused."""
+    seat = own_seat(by.id, station_id) if by.is_guest else None
+    if seat and not by.reaches_round(seat.Judge.round_id):
+        return [ImportedMark(seat.Station.name, refusal=why_seat_closed(seat.Judge))]
     sheet = own_effective_sheet(by.id, station_id)
     if sheet and not by.reaches_round(sheet.judge.round_id):
         return [ImportedMark("", refusal="评委条只能用来评这一轮。")]

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Round
-from xiqiao.appraisal.panel.actions import appoint_judge
+from xiqiao.appraisal.panel.actions import appoint_judge, guests_last
 from xiqiao.appraisal.panel.seats import understaffed_stations
 from xiqiao.appraisal.panel.slips import appoint_guest
 from xiqiao.appraisal.panel.teams import assign_teams
@@ -75,7 +75,7 @@ def begin_round(
     """
     round_.judges = []
     plan_round(round_, by=by, at=at)
-    for account in accounts:
+    for account in guests_last(accounts):
         appoint_judge(round_, account, background="", is_chair=False, by=by, at=at)
     for guest in guests:
         appoint_guest(round_, guest.name, unit=guest.unit, by=by, at=at)

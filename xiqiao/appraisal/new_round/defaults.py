@@ -66,7 +66,8 @@ def year_to_judge(today: date) -> int:
 def last_choice(category: Category) -> dict[str, Any]:
     """Return the stations and judges of the last round of this category that reached scoring or was stopped.
 
-    The keys are fields of the form. The result is empty if there is no such round.
+    The keys are fields of the form. The result is empty if there is no such round. Guests are left out,
+    because only a tick by the office may extend a slip to another round.
     """
     query = select(func.max(Round.id)).where(Round.category == category, Round.stage.not_in(BEFORE_SCORING))
     last_id = db.session.scalar(query)
@@ -75,7 +76,7 @@ def last_choice(category: Category) -> dict[str, Any]:
     round_ = round_for(last_id)
     return {
         "places": [station.place_id for station in judged_stations(round_)],
-        "judges": [judge.account_id for judge in round_.active_judges],
+        "judges": [judge.account_id for judge in round_.active_judges if not judge.account.is_guest],
     }
 
 

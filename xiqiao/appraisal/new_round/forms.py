@@ -11,6 +11,7 @@ from wtforms.validators import Optional
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.new_round.actions import WHOLE_PANEL
 from xiqiao.appraisal.panel.actions import MOST_JUDGES
+from xiqiao.appraisal.panel.slips import candidate_label
 from xiqiao.appraisal.rounds.forms import RulesForm
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.models import Category
@@ -49,7 +50,7 @@ class BeginRoundForm(RulesForm):
     ) -> None:
         unit_choices = [(str(unit.id), unit.name) for unit in units]
         self.places.choices = choices(_short_names(places).items())
-        self.judges.choices = choices((account.id, account.display_name) for account in accounts)
+        self.judges.choices = choices((account.id, candidate_label(account)) for account in accounts)
         sizes = sorted({team_size, min(team_size, self.smallest_panel.data or team_size)}, reverse=True)
         self.judges_each.choices = choices(
             [*((size, f"每组至少 {size} 名") for size in sizes), (WHOLE_PANEL, "不分组")]

@@ -6,6 +6,7 @@ from flask_wtf.file import FileField, FileRequired
 
 from xiqiao.appraisal.new_round.defaults import draft_from, last_rubric_id, offered_rubrics
 from xiqiao.appraisal.new_round.page import BeginPage
+from xiqiao.appraisal.panel.slips import added_round_text
 from xiqiao.appraisal.queries import uses_of_rubrics
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubric_files.uploads import read_upload
@@ -102,7 +103,8 @@ def _begin(table: RubricDraft, url: str, rubric_id: int | None = None) -> Respon
         return begin_page.apply_button(act)
     if form.validate_and_run(begin_page.save_round):
         teams_hint = "评委已分组，打分以前可以在“评委分组”里调整。" if form.action_result.judges_each else ""
-        flash_message(BEGUN_TEXTS[form.first_stage] + teams_hint)
+        slips_hint = added_round_text(begin_page.ticked_accounts())
+        flash_message(BEGUN_TEXTS[form.first_stage] + teams_hint + slips_hint)
         if warnings := contradictions(begin_page.kept_lines, form.action_result.rules, begin_page.lines):
             flash_message("".join(warnings), "warning")
         return redirect_to("round.show", round_id=form.action_result.id)

@@ -4,7 +4,7 @@ When a judge joins or leaves, the invitations to coming visits are updated.
 """
 
 import secrets
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 from string import ascii_uppercase
 
@@ -35,6 +35,7 @@ def appoint_judge(
     """
     if any(judge.account_id == account.id for judge in round_.judges):
         raise RuleBroken(f"{account.name}已经是这一轮的评委。", "accounts")
+    _refuse_namesake(round_, account)
     if len(round_.judges) >= MOST_JUDGES:
         raise RuleBroken(f"评委最多 {MOST_JUDGES} 人。")
     refuse_after_scoring(round_)
@@ -50,6 +51,18 @@ def appoint_judge(
     propose_recusals(round_, by=by, at=at)
     invite_panel_anew(round_, by=by, at=at)
     return judge
+
+
+def _refuse_namesake(round_: Round, account: Account) -> None:
+    """Refuse a guest who may already sit on the panel: namesakes must both have a unit, and these must differ."""
+    namesakes = [judge for judge in round_.active_judges if account.is_guest and judge.name == account.name]
+    if any(account.unit is None or namesake.account.unit in (None, account.unit) for namesake in namesakes):
+        raise RuleBroken(f"{account.name}已经在评委里了。")
+
+
+def guests_last(accounts: Iterable[Account]) -> list[Account]:
+    """Return the accounts in the order of appointment. Only a guest is checked for namesakes, so guests come last."""
+    return sorted(accounts, key=lambda account: account.is_guest)
 
 
 def _refuse_without_role(account: Account, at: datetime) -> None:
@@ -80,6 +93,7 @@ def reinstate_judge(judge: Judge, reason: str, *, by: Person, at: datetime) -> N
     refuse_after_scoring(round_)
     refuse_typist(judge, by)
     _refuse_without_role(judge.account, at)
+    _refuse_namesake(round_, judge.account)
     judge.is_chair = judge.is_chair and not round_.has_chair
     judge.left_at = None
     judge.left_reason = None

@@ -12,7 +12,9 @@ from xiqiao.appraisal.models import Judge
 from xiqiao.appraisal.panel.slips import (
     appoint_guest,
     issue_slip,
+    open_seats,
     slip_for_code,
+    slip_rounds_text,
     slip_url,
     slips_of,
     use_slip,
@@ -86,9 +88,9 @@ def open_sheets(code: str) -> Response:
     if slip is None or why_not:
         return render_page("appraisal/panel/open_slip.html", 404, form=form, judge=None, why_not=why_not)
     if form.validate_and_run(lambda: use_slip(slip, at=now())):
-        session = open_session(
-            slip.judge.account, remember=True, pending=None, at=now(), slip_round_id=slip.judge.round_id
-        )
+        # The round for which a guest's slip was issued may have ended, and the session must not name that one.
+        round_id = open_seats(slip.judge)[0].round_id
+        session = open_session(slip.judge.account, remember=True, pending=None, at=now(), slip_round_id=round_id)
         # Otherwise the request for the offline copy would change the cookie, and the browser would not find the copy.
         generate_csrf()
         return go_to_next_step(session, url_for("day.show"))
@@ -97,6 +99,7 @@ def open_sheets(code: str) -> Response:
         form.status,
         form=form,
         judge=slip.judge,
+        rounds_text=slip_rounds_text(slip.judge),
         why_not=None,
         is_in_wechat="MicroMessenger" in request.headers.get("User-Agent", ""),
     )
@@ -115,6 +118,7 @@ def show(round_id: int) -> Response:
         round_=round_,
         slips=slips_of(round_),
         slip_url=slip_url,
+        slip_rounds_text=slip_rounds_text,
         self_issuers=[judge for judge in round_.active_judges if not judge.account.is_guest and valid_slip(judge)],
     )
 
@@ -162,5 +166,5 @@ def void(round_id: int, judge_id: int) -> Response:
         heading="作废评委条",
         submit="作废",
         danger=True,
-        intro="作废以后，用它的手机马上打不开评分表。已经评的分都保留。",
+        intro=f"作废以后，用它的手机马上打不开{slip_rounds_text(judge)}的评分表。已经评的分都保留。",
     )

@@ -1,17 +1,17 @@
-"""评委条: a code with which a judge opens the sheets of one round.
+"""评委条: a code with which a judge opens their sheets.
 
-A judge without an account gets a guest account without role or password, and a slip from the office. Other judges issue
-their own, for the public server. The code works on one device, until the slip is voided, the judge leaves, or the round
-no longer accepts marks from the judge.
+A judge without an account gets a guest account without role or password, and a slip from the office. It serves all
+the guest's seats, whichever it was issued for. Other judges issue their own for one round, for the public server.
+The code works on one device until the slip is voided. It opens each round that still accepts marks from the judge.
 """
 
 import secrets
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from flask import current_app, url_for
 from sqlalchemy import select
-from sqlalchemy.orm import joinedload
+from sqlalchemy.orm import contains_eager, joinedload
 
 from xiqiao.accounts.admin.actions import open_account
 from xiqiao.accounts.models import Account
@@ -20,9 +20,11 @@ from xiqiao.accounts.sign_in.sessions import end_sessions, end_slip_sessions
 from xiqiao.appraisal.models import Judge, Round
 from xiqiao.appraisal.panel.actions import appoint_judge
 from xiqiao.appraisal.panel.models import JudgeSlip
-from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE
+from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE, Stage
 from xiqiao.appraisal.settings import SCORES_OUTSIDE
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
+from xiqiao.appraisal.sheets.seats import own_judges
+from xiqiao.appraisal.texts import short_title
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -37,20 +39,46 @@ PURPOSE = "judge-slip"
 
 
 def appoint_guest(round_: Round, name: str, unit: Unit | None, *, reason: str = "", by: Person, at: datetime) -> Judge:
-    """Appoint a judge without an account. Two judges may only share a name if both have a unit and these differ."""
-    namesakes = [judge for judge in round_.active_judges if judge.name == name]
-    if any(unit is None or namesake.account.unit in (None, unit) for namesake in namesakes):
-        raise RuleBroken(f"{name}已经在评委里了。")
+    """Appoint a judge without an account. This is always a new guest, even if another round has one of this name."""
     account = open_account(f"guest-{secrets.token_hex(4)}", name, by=by, at=at, unit=unit, is_guest=True)
     return appoint_judge(round_, account, background="", is_chair=False, reason=reason, by=by, at=at)
 
 
 def slips_of(round_: Round) -> dict[int, JudgeSlip | None]:
     """Map the id of each active guest judge to their valid slip, or to None if they have none."""
-    judge_ids = [judge.id for judge in round_.active_judges if judge.account.is_guest]
-    query = select(JudgeSlip).where(JudgeSlip.judge_id.in_(judge_ids), JudgeSlip.void_at.is_(None))
-    slips = {slip.judge_id: slip for slip in db.session.scalars(query)}
-    return {judge_id: slips.get(judge_id) for judge_id in judge_ids}
+    account_ids = {judge.id: judge.account_id for judge in round_.active_judges if judge.account.is_guest}
+    query = select(Judge.account_id, JudgeSlip).join_from(JudgeSlip, Judge).where(JudgeSlip.void_at.is_(None))
+    slips = dict(db.session.execute(query.where(Judge.account_id.in_(account_ids.values()))).all())
+    return {judge_id: slips.get(account_id) for judge_id, account_id in account_ids.items()}
+
+
+def open_seats(judge: Judge) -> list[Judge]:
+    """Return the seats that this judge's slip opens now, the latest round first."""
+    seats = db.session.scalars(own_judges(judge.account_id)).all() if judge.account.is_guest else [judge]
+    return [seat for seat in seats if not why_expired(seat)]
+
+
+def slip_rounds_text(judge: Judge) -> str:
+    """Name the rounds that this judge's slip opens now; if there are none, the judge's own round."""
+    return "、".join(seat.round.title for seat in reversed(open_seats(judge) or [judge]))
+
+
+def candidate_label(account: Account) -> str:
+    """Name somebody who can be appointed. A guest's rounds are added, which tell namesakes apart."""
+    if not account.is_guest:
+        return account.display_name
+    seats = db.session.scalars(own_judges(account.id)).all()
+    titles = [short_title(seat.round.title) for seat in reversed(seats) if not why_expired(seat)]
+    return f"{account.name}［评委条：{'、'.join(titles)}］"
+
+
+def added_round_text(accounts: Iterable[Account]) -> str:
+    """Return the advice to the office after it has ticked these judges; "" if none of them is a guest."""
+    names = "、".join(account.name for account in accounts if account.is_guest)
+    return names and (
+        f"{names}不用另发评委条，几轮共用一张。"
+        "请告诉本人：这一轮开始评分以后，要在有网络的地方打开一次“评分”，手机里才有这一轮的表。"
+    )
 
 
 def code_of(slip: JudgeSlip) -> str:
@@ -88,7 +116,7 @@ def issue_slip(judge: Judge, *, by: Person, at: datetime) -> None:
     _void_slips(judge, "换发新的", at=at)
     db.session.add(JudgeSlip(judge_id=judge.id, nonce=new_nonce(), issued_at=at, issued_by_name=by.name))
     db.session.flush()
-    audit_log("judge.slip_issued", by=by, about=judge.reference, round=judge.round.title)
+    audit_log("judge.slip_issued", by=by, about=judge.reference, round=slip_rounds_text(judge))
 
 
 def void_slip(judge: Judge, reason: str, *, by: Person, at: datetime) -> None:
@@ -96,26 +124,27 @@ def void_slip(judge: Judge, reason: str, *, by: Person, at: datetime) -> None:
     if not _valid_slips(judge):
         raise RuleBroken(f"{judge.name}现在没有有效的评委条。")
     _void_slips(judge, reason, at=at)
-    audit_log("judge.slip_voided", by=by, about=judge.reference, round=judge.round.title, reason=reason)
+    audit_log("judge.slip_voided", by=by, about=judge.reference, round=slip_rounds_text(judge), reason=reason)
 
 
 def _valid_slips(judge: Judge) -> Sequence[JudgeSlip]:
-    query = select(JudgeSlip).where(JudgeSlip.judge_id == judge.id, JudgeSlip.void_at.is_(None))
-    return db.session.scalars(query).all()
+    is_own = Judge.account_id == judge.account_id if judge.account.is_guest else Judge.id == judge.id
+    query = select(JudgeSlip).join(Judge).where(is_own, JudgeSlip.void_at.is_(None))
+    return db.session.scalars(query.options(contains_eager(JudgeSlip.judge))).all()
 
 
 def _void_slips(judge: Judge, reason: str, *, at: datetime) -> None:
     for slip in _valid_slips(judge):
         slip.void_at = at
         slip.void_reason = reason
-    if judge.account.is_guest:  # sessions from earlier releases do not name their round
+    if judge.account.is_guest:  # a guest's session serves all their rounds
         end_sessions(judge.account_id, at)
     else:
         end_slip_sessions(judge.account_id, judge.round_id, at)
 
 
 def why_expired(judge: Judge) -> str | None:
-    """Return a refusal if this judge's slips no longer open any sheet."""
+    """Return a refusal if no slip opens the sheets of this seat any longer."""
     round_ = judge.round
     if not judge.is_active or not judge.account.is_active:
         return "这张评委条已经停用，请问党建办。"
@@ -125,6 +154,14 @@ def why_expired(judge: Judge) -> str | None:
     if round_.switches.corrects and (not round_.signed_on or _has_returned_sheet(judge)):
         return None
     return f"{round_.title}的评分已经结束，评委条失效了。"
+
+
+def why_seat_closed(judge: Judge) -> str:
+    """Say why an expired seat takes no marks, to a guest whose slip still opens another round."""
+    title = judge.round.title
+    if not judge.is_active:
+        return f"您已不在{title}的评审组里。"
+    return f"{title}已终止。" if judge.round.stage is Stage.STOPPED else f"{title}的评分已经结束。"
 
 
 def _has_returned_sheet(judge: Judge) -> bool:
@@ -153,13 +190,12 @@ def why_not_use(slip: JudgeSlip | None) -> str | None:
             "这张评委条在别的手机上用过了，或者已经在微信里打开过。先用微信扫的，请再用微信扫一次，接着评。"
             f"要换手机或浏览器的，{issuer}换一张新的；已经传上去的分都在。"
         )
-    return why_expired(slip.judge)
+    return None if open_seats(slip.judge) else why_expired(slip.judge)
 
 
 def use_slip(slip: JudgeSlip, *, at: datetime) -> None:
     """Record that a slip was used. The caller has checked it with `why_not_use`."""
     judge = slip.judge
     slip.used_at = slip.used_at or at
-    audit_log(
-        "judge.slip_used", by=judge.account, about=judge.reference, round=judge.round.title, device=device_label()
-    )
+    rounds = slip_rounds_text(judge)
+    audit_log("judge.slip_used", by=judge.account, about=judge.reference, round=rounds, device=device_label())

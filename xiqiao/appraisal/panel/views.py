@@ -6,8 +6,9 @@ from wtforms import SelectField
 
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Judge, Round
-from xiqiao.appraisal.panel.actions import appoint_judge, dismiss_judge, name_chair, reinstate_judge
+from xiqiao.appraisal.panel.actions import appoint_judge, dismiss_judge, guests_last, name_chair, reinstate_judge
 from xiqiao.appraisal.panel.seats import seats_of
+from xiqiao.appraisal.panel.slips import added_round_text, candidate_label
 from xiqiao.appraisal.queries import (
     absences_of,
     appointable_accounts,
@@ -89,28 +90,33 @@ def appoint(round_id: int) -> Response:
         return [
             appoint_judge(
                 round_,
-                accounts[account_id],
+                account,
                 background=form.background.data,
-                is_chair=account_id == chair_id,
+                is_chair=account.id == chair_id,
                 reason=form.data.get("reason", ""),
                 by=current_user,
                 at=now(),
             )
-            for account_id in dict.fromkeys(account_ids)
+            for account in guests_last(accounts[account_id] for account_id in dict.fromkeys(account_ids))
         ]
 
     return form_view(
         form,
         appoint_all,
-        lambda judges: f"已聘请 {'、'.join(judge.name for judge in judges)}。",
+        _appointed_text,
         back_to_panel(round_id),
         template="appraisal/panel/appoint_judge.html",
         round_=round_,
     )
 
 
+def _appointed_text(judges: list[Judge]) -> str:
+    names = "、".join(judge.name for judge in judges)
+    return f"已聘请 {names}。{added_round_text(judge.account for judge in judges)}"
+
+
 def _account_label(account: Account) -> str:
-    return f"{account.display_name}（{account.unit.short_name}）" if account.unit else account.display_name
+    return candidate_label(account) + (f"（{account.unit.short_name}）" if account.unit else "")
 
 
 @bp.route("/judges/<int:judge_id>/leaving", methods=["GET", "POST"])
