@@ -77,7 +77,7 @@ def test_upgrade_without_a_migration_goes_on_and_removes_no_backup_when_the_disk
     disk.fill()
     code, output = run("upgrade")
     assert (code, in_db(names)) == (0, former_names)
-    for part in ("磁盘空间不够", f"此前最新的备份是 {former_names[-1]}。", "检索已重建"):
+    for part in ("磁盘空间不够", f"此前最新的备份是 {former_names[-1]}，", "检索已重建"):
         assert part in output
 
 
