@@ -68,6 +68,18 @@ def test_change_of_kind_without_a_day_corrects_earlier_papers(posted_decision, e
     assert in_db(papers_of_decision) == (["樵东社区居民委员会"], [COMMUNITY["name"]] * 6, "（四）居民（代表）会议决议")
 
 
+def test_forgotten_day_is_not_dropped_silently_and_can_be_added_as_the_refusal_says(edit_path, visitor, in_db):
+    office = visitor("lin")
+    village = {name: office.open(edit_path).form(edit_path)["fields"][name] for name in COMMUNITY}
+    office.fill_in(edit_path, **COMMUNITY)
+    assert "这个日期没有记下" in office.fill_in(edit_path, status=422, since=ago(20), basis=BASIS)
+    office.fill_in(edit_path, **village)
+    office.fill_in(edit_path, since=ago(20), basis=BASIS, **COMMUNITY)
+    with in_db:
+        community, former = states_of(unit("樵东社区"))
+        assert (community.since, former.kind) == (ago(20), UnitKind.VILLAGE)
+
+
 def test_steps_from_before_a_village_joined_a_community_keep_its_name(posted_decision, in_db):
     with in_db:
         village, community = unit("樵东村"), unit("樵园社区")
