@@ -20,7 +20,8 @@ from xiqiao.core.display.formatting import brief_day
 
 LATER = SOON + timedelta(days=7)
 WARNING = "改到别的日子或完全错开的时段，3 人报的名就不算了，要来的得再报一次。"
-AGAIN = f"按{brief_day(SOON)}报的名不算了，要来请再报一次"
+AGAIN = f"改期以前按{brief_day(SOON)}报的名不算了，要来请再报一次"
+RESTORED = f"原来按{brief_day(SOON)}报的名仍然有效"
 
 
 @pytest.fixture
@@ -86,7 +87,7 @@ def test_guest_branch_sees_only_its_own_members_among_the_voided_sign_ups(visito
 def test_new_hours_void_sign_ups_only_if_they_do_not_overlap_the_old_ones(visitor, trip):
     feng, url = visitor("feng"), url_of(trip)
     notice = feng.open(feng.fill_in(f"{url}/edit", starts="19:00", ends="20:00", reason="停电").location)
-    assert f"按{brief_day(SOON)} 14:30 报的名不算了，要来请再报一次" in notice
+    assert f"按{brief_day(SOON)}14:30报的名不算了，要来请再报一次" in notice
     notice = feng.open(feng.fill_in(f"{url}/edit", starts="15:00", ends="17:00", reason="来电了").location)
     assert "再报" not in notice
     assert "还没有再报" not in feng.open(f"{url}/replies")
@@ -97,12 +98,12 @@ def test_member_is_asked_again_until_she_answers_for_the_present_time(trip):
     for name in ("李丽华", "罗耀祥", "何炳坤"):
         enter(trip, name)
     leave(trip, "罗耀祥")
-    assert asked_again(trip) == ["黄国权"]
+    assert (asked_again(trip), "仍然有效" in event_text(trip)) == (["黄国权"], False)
     put_off(trip, LATER + timedelta(days=1))
     assert asked_again(trip) == ["黄国权", "李丽华", "何炳坤"]
     put_off(trip, SOON)
     assert asked_again(trip) == ["何炳坤"]
-    assert f"有关要求：按{brief_day(LATER)}报的名不算了" in event_text(trip), "the older sign-ups count again"
+    assert f"有关要求：{RESTORED}；改期以前按{brief_day(LATER)}报的名不算了" in event_text(trip)
     cancel_event(trip, "台风")
     assert "再报" not in event_text(trip)
     put_off(trip, LATER)
@@ -118,7 +119,8 @@ def test_move_of_several_events_and_its_undo_name_the_day_whose_sign_ups_are_voi
     assert AGAIN in feng.open(act_url)
     enter(loaded(key), "何炳坤")
     db.session.commit()
+    assert "仍然有效" not in feng.open(act_url)
     feng.post(f"{act_url}/taking-back")
     run_jobs()
     page = feng.open(act_url)
-    assert (AGAIN in page, f"按{brief_day(LATER)}报的名不算了" in page) == (False, True)
+    assert (AGAIN in page, f"按{brief_day(LATER)}报的名不算了" in page, RESTORED in page) == (False, True, True)

@@ -79,16 +79,22 @@ def units_by_outcome(act: Act) -> tuple[Sequence[str], Sequence[str]]:
     return succeeded, failed
 
 
-def voided_sign_up_days(act: Act) -> list[date]:
-    """Return the day that a move of one day's events has left, or its undo, if people had signed up for it."""
+def sign_up_days(act: Act) -> tuple[date | None, date | None]:
+    """Return the day whose sign-ups a move of one day's events, or its undo, has voided, and the one it has restored.
+
+    Each is None if nobody had signed up for it.
+    """
     if act.kind is not ActKind.MOVE or act.asked["day"] is None:
-        return []
+        return None, None
     is_undo = act.state is ActState.UNDONE
-    left_day = date.fromisoformat(act.asked["day"]) + timedelta(days=act.asked["by_days"] if is_undo else 0)
+    old_day = date.fromisoformat(act.asked["day"])
+    new_day = old_day + timedelta(days=act.asked["by_days"])
+    left_day, present_day = (new_day, old_day) if is_undo else (old_day, new_day)
     states = [ActEventState.UNDONE] if is_undo else [ActEventState.DONE, ActEventState.WAITING]
     event_ids = select(ActEvent.event_id).where(ActEvent.act_id == act.id, ActEvent.state.in_(states))
-    days = select(SignUp.day).where(SignUp.event_id.in_(event_ids), SignUp.state != SignUpState.WITHDRAWN)
-    return list(db.session.scalars(days.where(SignUp.day == left_day).limit(1)))
+    query = select(SignUp.day).where(SignUp.event_id.in_(event_ids), SignUp.state != SignUpState.WITHDRAWN)
+    days = set(db.session.scalars(query.where(or_(SignUp.day == left_day, SignUp.at < act.at)).distinct()))
+    return (left_day if left_day in days else None), (present_day if present_day in days else None)
 
 
 def visible_acts(person: Person) -> Select[Act]:

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from xiqiao.calendar.bulk.models import OWN_HALL, Act, ActKind, ActState
 from xiqiao.calendar.bulk.selection import Selection
 from xiqiao.calendar.days.texts import month_day, short_day
-from xiqiao.calendar.replies.sign_ups import sign_up_again_text
+from xiqiao.calendar.replies.sign_ups import restored_sign_ups_text, sign_up_again_text
 from xiqiao.core.clock import local
 from xiqiao.core.display.formatting import brief_day, first_five
 
@@ -36,13 +36,14 @@ def message(
     units: Sequence[str],
     unchanged_units: Sequence[str],
     lacking: Sequence[str] = (),
-    voided_days: Sequence[date] = (),
+    voided_day: date | None = None,
+    restored_day: date | None = None,
 ) -> str:
     """Return the text for the groups, complete without a link.
 
     The text is "" if there is nothing to tell, or if the events are on several days. The arguments are names of units:
     the act changed events of `units`, and left events of `unchanged_units` as they were. The units in `lacking` still
-    need another hall or lecturer. The act voided sign-ups for the `voided_days`.
+    need another hall or lecturer. The last two arguments are the result of `sign_up_days`.
     """
     is_undo = act.state is ActState.UNDONE
     if act.state is ActState.UNDOING or (unchanged_units and not units):
@@ -51,8 +52,10 @@ def message(
     lines = [line for line in lines_of(act, is_undo=is_undo) if line]
     if not lines:
         return ""
-    if voided_days:
-        lines.append(f"{sign_up_again_text(map(brief_day, voided_days))}。")
+    if restored_day:
+        lines.append(f"{restored_sign_ups_text(restored_day)}。")
+    if voided_day:
+        lines.append(f"{sign_up_again_text([brief_day(voided_day)])}。")
     lines += _unit_lines(act, units, unchanged_units)
     if lacking and not is_undo:
         lines.append(f"{first_five(lacking)}的地点或讲师另行通知。")

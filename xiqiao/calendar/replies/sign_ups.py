@@ -4,14 +4,14 @@ Only one request writes at a time (`core.transactions`), so nobody can take a pl
 """
 
 from collections.abc import Iterable, Sequence
-from datetime import datetime
+from datetime import date, datetime
 
 from sqlalchemy import ColumnElement, Select, and_, bindparam, func, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.audit.record import actor_name, audit_log
 from xiqiao.calendar.days.texts import clock_text
-from xiqiao.calendar.models import Audience, Event, SignUp, SignUpState
+from xiqiao.calendar.models import Audience, Event, EventChange, SignUp, SignUpState
 from xiqiao.calendar.replies.actions import may_answer, refuse_late
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -166,12 +166,28 @@ def sign_up_again_text(times: Iterable[str]) -> str:
     The times are named because sign-ups for the present time stay valid, even if they are older than the last move.
     """
     joined_times = "、".join(dict.fromkeys(times))
-    return joined_times and f"按{joined_times}报的名不算了，要来请再报一次"
+    return joined_times and f"改期以前按{joined_times}报的名不算了，要来请再报一次"
 
 
-def voided_sign_ups_text(event: Event) -> str:
-    """Return the request to sign up again for the notice of an event; "" if nobody has to."""
-    return sign_up_again_text(
-        f"{brief_day(row.day)} {clock_text(row.starts_at)} " if row.day == event.day else brief_day(row.day)
+def restored_sign_ups_text(on: date) -> str:
+    """Tell those who signed up for this day, and have read that it no longer counts, that it does again."""
+    return f"原来按{brief_day(on)}报的名仍然有效"
+
+
+def moved_sign_ups_text(event: Event) -> str:
+    """Say in the notice of an event which sign-ups its moves have voided and restored; "" if there are none."""
+    voided_times = (
+        f"{brief_day(row.day)}{clock_text(row.starts_at)}" if row.day == event.day else brief_day(row.day)
         for row in voided_sign_ups(event)
     )
+    restored = restored_sign_ups_text(event.day) if _has_restored_sign_ups(event) else ""
+    return "；".join(filter(None, (restored, sign_up_again_text(voided_times))))
+
+
+def _has_restored_sign_ups(event: Event) -> bool:
+    """Return whether somebody's sign-up is valid although the event has been on another day since."""
+    if not event.sequence:
+        return False
+    moves = select(EventChange.id).where(EventChange.event_id == event.id, EventChange.old_day != event.day)
+    sign_ups = _current_sign_ups(event.id).where(SignUp.state != SignUpState.WITHDRAWN)
+    return bool(db.session.scalar(select(sign_ups.where(moves.where(EventChange.at > SignUp.at).exists()).exists())))
