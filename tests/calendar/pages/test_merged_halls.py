@@ -1,7 +1,7 @@
 """A merger and its undo are announced for the events whose place they change."""
 
 import pytest
-from sqlalchemy import update
+from sqlalchemy import select, update
 
 from tests.calendar.helpers import card_path, edit, events_of, hush, told_of
 from tests.cast import account, unit
@@ -9,6 +9,7 @@ from tests.days import ago, soon
 from tests.organisation.helpers import end
 from tests.undo import assert_undo_restores
 from xiqiao.calendar.feeds.events import as_card_event
+from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.organisation.mergers import undo_ending
@@ -93,6 +94,11 @@ def test_office_and_cards_are_told_of_a_merger_and_of_its_undo(party_days, visit
     series = party_days(樵东村="东站", 樵西村="西站")
     on_card = sum(event.day <= soon(90) for event in events_of(series, "东一"))
     card, path, successor_id = card_path(), f"/units/{unit('樵西村').id}/end", unit("樵东村").id
+    # The undo is announced, which marks its events as changed.
+    marks = ("changed_at", "sequence", "version", "feed_revision", "feed_timestamp")
+    columns = [column for column in Event.__table__.c if column.name not in marks]
+    events = select(*columns).order_by(Event.id)
+    former_events = db.session.execute(events).all()
     db.session.commit()
     office = visitor("lin")
 
@@ -109,5 +115,6 @@ def test_office_and_cards_are_told_of_a_merger_and_of_its_undo(party_days, visit
         office,
         lambda: office.fill_in(path, successor_id=successor_id, on=ago(1), basis="撤并"),
         undo=undo,
-        kept=["event_change", "event"],  # the undo is announced, which changes `changed_at`
+        kept=["event_change", "event"],
     )
+    assert db.session.execute(events).all() == former_events
