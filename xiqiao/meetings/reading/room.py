@@ -53,6 +53,14 @@ def without_filling(lines: Iterable[str]) -> Iterator[str]:
     yield from _room_below(label, count, is_filling=True)
 
 
+def with_last_room(text: str) -> str:
+    """Replace the empty lines at the end of a typed text by marks if they are room, and else drop them."""
+    written = text.rstrip()
+    count = text.count("\n", len(written))
+    room = _room_below(written.rpartition("\n")[2], count, is_filling=count > _LONGEST_GAP)
+    return written + f"\n{LINE_BREAK}" * len(room)
+
+
 def _room_below(label: str, count: int, *, is_filling: bool) -> list[str]:
     if count < LEAST_ROOM or not (words := _words(label)).endswith((":", "：")):
         return []
