@@ -147,8 +147,8 @@ def test_marks_stay_queued_while_internet_scoring_is_disabled_or_the_round_is_st
     office.fill_in("/rounds/1/stop", reason="改期")
     house.app.config["OUTWARD"] = True
     rate(phone.page, ("站点标识",))
-    expect(phone.page.locator("[data-queue-reason]:visible")).to_contain_text("评分已经结束")
+    expect(phone.page.locator("[data-queue-reason]:visible")).to_contain_text("已终止")
     phone.follow("站点")
-    expect(phone.page.locator("[data-carried]")).to_contain_text("评分已经结束")
+    expect(phone.page.locator("[data-carried]")).to_contain_text("已终止")
     phone.sees_not("没有网络，照样评")
     phone.look("stopped")

@@ -14,6 +14,7 @@ from xiqiao.appraisal.sheets.models import Mark, ScoreSheet
 from xiqiao.core.db import db
 
 WARNING = "另一张评委条（或账号）的评分没有传上去"
+KEPT = "没有上传的还在这台手机里；只有党建办恢复评分，才会自动上传。"
 
 
 @pytest.fixture
@@ -66,7 +67,7 @@ def test_marks_of_a_stopped_round_wait_and_arrive_after_it_is_resumed(house, lin
         lin.fill_in("/rounds/1/stop", reason="点错了")
     expect(phone.page.locator("#station-4")).to_contain_text("✓ 已提交")
     expect(phone.page.locator("[data-settle]")).to_contain_text("2 个站点没有传上去")
-    expect(phone.page.locator("[data-settle]")).to_contain_text("已终止。评过的还在这台手机里")
+    expect(phone.page.locator("[data-settle]")).to_contain_text("已终止。" + KEPT)
     phone.arrives("评分待上传（2）")
     phone.page.get_by_text("查看各站").click()
     assert set(phone.page.locator("[data-settle] button").all_inner_texts()) == {"重新上传", "放弃这些评分"}
@@ -81,6 +82,50 @@ def test_marks_of_a_stopped_round_wait_and_arrive_after_it_is_resumed(house, lin
     for station_id in (1, 2):
         expect(phone.page.locator(f"#station-{station_id}")).to_contain_text("✓ 已提交")
     assert submitted_marks(house) == {1: 3, 2: 3, 4: 3}
+
+
+def test_discarding_stands_apart_and_takes_the_submission_along(house, lin, phone):
+    with phone.without_network():
+        submit_offline(phone, 1)
+        lin.fill_in("/rounds/1/stop", reason="点错了")
+    notices = phone.page.locator("[data-settle]")
+    expect(notices).to_contain_text("评过的 3 项")
+    expect(phone.page.locator("#station-1")).to_have_count(0)
+    phone.look("buttons")
+    again, discard = (button.bounding_box() for button in notices.get_by_role("button").all())
+    assert max(discard["x"] - again["x"] - again["width"], discard["y"] - again["y"] - again["height"]) >= 20
+    phone.press("放弃这些评分")
+    expect(notices).not_to_contain_text("放弃这些评分")
+    assert phone.page.evaluate("xiqiao.submissions.mine()") == []
+    expect(notices).to_be_empty()
+
+
+def test_lone_submission_and_photograph_say_when_they_are_sent(house, lin, phone):
+    lin.fill_in("/rounds/1/stop", reason="点错了")
+    phone.page.evaluate("""async () => {
+      const record = { station: '1', place: '东一服务站', at: 1, state: 'waiting', token: '' };
+      await xiqiao.submissions.put({ ...record, key: xiqiao.submissions.key(1), url: '/sheets/day/1/submission' });
+      await xiqiao.photographs.put({
+        ...record, key: xiqiao.photographs.key('a'), isPhotograph: true, indicator: '1', title: '标识标牌',
+        entry: '照片', url: '/sheets/1/photographs/1/' + '0'.repeat(32)
+      }, new Blob(['picture']));
+    }""")
+    phone.open("/sheets/day")
+    for place in ("[data-settle]", "[data-list] .refusals"):
+        expect(phone.page.locator(place)).to_contain_text("已终止。" + KEPT)
+    phone.look("lone")
+
+
+def test_day_is_not_called_done_while_the_store_is_being_read(house, lin, phone):
+    with phone.without_network():
+        for station_id in (1, 4):
+            submit_offline(phone, station_id)
+        lin.fill_in("/rounds/1/stop", reason="点错了")
+    expect(phone.page.locator("#station-4")).to_contain_text("✓ 已提交")
+    phone.open("/sheets/day").sees("1 站的评分表已下载")
+    phone.page.add_init_script("indexedDB.open = () => ({})")  # never answers
+    phone.open("/sheets/day")
+    assert phone.page.locator("h1").inner_text() == "评分待上传"
 
 
 def test_unsent_marks_of_another_slip_are_announced_until_they_are_sent(phone, slips, house):

@@ -54,14 +54,23 @@
     return box;
   }
 
-  function whyWaiting(record) { return record.refusal + (record.closed ? '评过的还在这台手机里，恢复以后自动上传。' : ''); }
+  /* Delete the unsent submission that waits for this mark. Without its marks it would be sent, and rejected in turn. */
+  function forgetSubmission(mark) {
+    return xiqiao.submissions.mine().then(function (all) {
+      return xiqiao.submissions.remove(all.filter(function (each) {
+        return String(each.station) === String(mark.station) && each.token === mark.token && each.state !== 'saved';
+      }).map(function (each) { return each.key; }));
+    });
+  }
 
   function notTaken(day, records, photographs) {
     var details = listed(day, records, photographs);
     var told = records.filter(function (each) { return !each.stored; })[0];
-    var box = xiqiao.notice('warn', records[0].place, told ? whyWaiting(told) : '这一站现在不用您评了。', [
+    var box = xiqiao.notice('warn', records[0].place, told ? xiqiao.queue.whyRejected(told) : '这一站现在不用您评了。', [
       xiqiao.button('重新上传', function () { photographs.concat(records).forEach(xiqiao.queue.again); }),
-      xiqiao.button('放弃这些评分', function () { forget(records, photographs).then(xiqiao.queue.send); })
+      xiqiao.button('放弃这些评分', function () {
+        forgetSubmission(records[0]).then(function () { return forget(records, photographs); }).then(xiqiao.queue.send, xiqiao.queue.sayUnchanged);
+      })
     ]);
     box.insertBefore(details, box.lastChild);
     return box;
@@ -83,7 +92,7 @@
 
   /* Build the notice for a submission that reached the server too late. */
   function notHandedIn(record) {
-    return xiqiao.notice('warn', record.place + '未提交', record.refusal || '这一站现在不用您评了。', [
+    return xiqiao.notice('warn', record.place + '未提交', record.refusal ? xiqiao.queue.whyRejected(record) : '这一站现在不用您评了。', [
       xiqiao.button('放弃提交', function () { xiqiao.submissions.remove([record.key]).then(xiqiao.queue.tell); })
     ]);
   }
@@ -91,7 +100,7 @@
   /* Fold the notices of several sheets with the same refusal into one, so that the stations of other rounds stay in sight. */
   function folded(notices, record) {
     if (notices.length === 1) return notices[0];
-    var box = xiqiao.notice('warn', notices.length + ' 个站点没有传上去', whyWaiting(record), []);
+    var box = xiqiao.notice('warn', notices.length + ' 个站点没有传上去', xiqiao.queue.whyRejected(record), []);
     box.appendChild(make('details', {}, [make('summary', {}, ['查看各站'])].concat(notices)));
     return box;
   }

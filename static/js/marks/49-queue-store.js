@@ -43,6 +43,8 @@
         const request = transaction.objectStore(stores[0]).getAll();
         request.onsuccess = () => give(request.result.some(record => !record.key.startsWith(`${account}/`) && isUnsent(record)));
       }).catch(() => withFlag(storage => Object.keys(storage).some(flag => flag.startsWith(`${name}/unsent/`) && !flag.endsWith(`/${account}`)))),
+      /* Return at once whether the account had unsent records when the store was last read. */
+      hadUnsent: () => Boolean(withFlag((storage, flag) => storage.getItem(flag))),
       lastRead: key => (lastRead || []).find(record => record.key === key),
       /* Write a record of a lost store, or delete it if `record` is missing, as soon as a page can open the store. */
       writeLater: (key, record) => {

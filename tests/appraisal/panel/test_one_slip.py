@@ -118,6 +118,12 @@ def test_guest_ticked_before_a_namesake_with_an_account_is_refused(guest_id, lin
     assert "已经在评委里" in lin.fill_in(BEGIN, status=422, judges=judges)
 
 
+@pytest.mark.parametrize("typed", ["何 佩珊", "何\u3000佩\u3000珊"])
+def test_spaces_in_a_typed_name_do_not_hide_a_ticked_namesake(guest_id, lin, in_db, typed):
+    judges = in_db(lambda: [str(person(login).id) for login in PANEL])
+    assert "已经在评委里" in lin.fill_in(BEGIN, status=422, judges=[*judges, guest_id], guest_0=typed)
+
+
 def test_namesakes_of_different_units_may_both_be_ticked(guest_id, lin, in_db):
     in_db(lambda: second_round(with_guests=False))
     with in_db:
@@ -153,6 +159,22 @@ def test_closed_seat_refuses_with_its_reason_and_stores_nothing(phone, lin, in_d
     lin.fill_in("/rounds/2/stop", reason="改期")
     assert phone.client.post(f"{FIRST}/marks/1", data={"token": token}, headers=headers).status_code == 403
     phone.open(DAY, status=403)
+
+
+@pytest.mark.parametrize(
+    ("path", "reason"),
+    [("/rounds/2/stop", "已终止"), ("/rounds/2/panel/judges/8/leaving", "已退出")],
+    ids=["stopped", "dismissed"],
+)
+def test_slip_whose_last_open_seat_may_come_back_is_to_be_kept(phone, lin, in_db, path, reason):
+    in_db(hand_in)
+    in_db(second_round)
+    sign_first_round(lin)
+    lin.fill_in(path, reason="改期")
+    for page in (phone.open(DAY, status=403), phone.open(in_db(slip_path), status=404)):
+        assert reason in page
+        assert "评委条和手机里没有上传的评分请先留着" in page
+        assert "失效" not in page
 
 
 def test_reissue_voids_the_slip_in_all_rounds_and_leaves_an_ended_one_closed(phone, server, lin, in_db):

@@ -1,4 +1,4 @@
-"""A judge without an account: the slip opens the sheets of one round on one phone, and nothing else."""
+"""A judge without an account: the slip opens their sheets on one phone, and nothing else."""
 
 import pytest
 
@@ -69,8 +69,8 @@ def test_slip_works_on_one_phone_until_it_is_replaced_or_voided(lin, phone, addr
 def test_slip_stops_working_when_the_judge_leaves(lin, address, visitor):
     assert "不用评委条" in lin.post(SLIPS, judge="1")
     lin.fill_in("/rounds/1/panel/judges/4/leaving", reason="调离")
-    assert "已经停用" in visitor().open(address, status=404)
-    assert "已经停用" in lin.post(SLIPS, judge="4")
+    assert "已退出" in visitor().open(address, status=404)
+    assert "已退出" in lin.post(SLIPS, judge="4")
 
 
 def test_slip_stops_working_when_the_round_is_stopped(lin, phone, address):

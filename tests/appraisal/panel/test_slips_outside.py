@@ -1,4 +1,4 @@
-"""Slips on the public server: they open the judge's own sheets of one round, and every other route stays closed."""
+"""Slips on the public server: they open the judge's own sheets, and every other route stays closed."""
 
 from dataclasses import replace
 from datetime import timedelta

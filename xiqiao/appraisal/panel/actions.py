@@ -21,6 +21,7 @@ from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.roles import Role
+from xiqiao.core.text.names import plain_name
 
 #: Each judge needs a letter as a pseudonym.
 MOST_JUDGES = len(ascii_uppercase)
@@ -55,7 +56,8 @@ def appoint_judge(
 
 def _refuse_namesake(round_: Round, account: Account) -> None:
     """Refuse a guest who may already sit on the panel: namesakes must both have a unit, and these must differ."""
-    namesakes = [judge for judge in round_.active_judges if account.is_guest and judge.name == account.name]
+    name = plain_name(account.name)
+    namesakes = [judge for judge in round_.active_judges if account.is_guest and plain_name(judge.name) == name]
     if any(account.unit is None or namesake.account.unit in (None, account.unit) for namesake in namesakes):
         raise RuleBroken(f"{account.name}已经在评委里了。")
 

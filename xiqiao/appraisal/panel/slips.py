@@ -54,8 +54,11 @@ def slips_of(round_: Round) -> dict[int, JudgeSlip | None]:
 
 def open_seats(judge: Judge) -> list[Judge]:
     """Return the seats that this judge's slip opens now, the latest round first."""
-    seats = db.session.scalars(own_judges(judge.account_id)).all() if judge.account.is_guest else [judge]
-    return [seat for seat in seats if not why_expired(seat)]
+    return [seat for seat in _seats_of_slip(judge) if not why_expired(seat)]
+
+
+def _seats_of_slip(judge: Judge) -> Sequence[Judge]:
+    return db.session.scalars(own_judges(judge.account_id)).all() if judge.account.is_guest else [judge]
 
 
 def slip_rounds_text(judge: Judge) -> str:
@@ -146,6 +149,9 @@ def _void_slips(judge: Judge, reason: str, *, at: datetime) -> None:
 def why_expired(judge: Judge) -> str | None:
     """Return a refusal if no slip opens the sheets of this seat any longer."""
     round_ = judge.round
+    if _may_reopen(judge):
+        cause = f"{round_.title}已终止" if round_.stage is Stage.STOPPED else f"这位评委已退出{round_.title}的评审组"
+        return f"{cause}，现在不能评分。评委条和手机里没有上传的评分请先留着：党建办如果恢复评分，还用得上。"
     if not judge.is_active or not judge.account.is_active:
         return "这张评委条已经停用，请问党建办。"
     if round_.stage in UNTIL_CLOSE:
@@ -154,6 +160,17 @@ def why_expired(judge: Judge) -> str | None:
     if round_.switches.corrects and (not round_.signed_on or _has_returned_sheet(judge)):
         return None
     return f"{round_.title}的评分已经结束，评委条失效了。"
+
+
+def _may_reopen(judge: Judge) -> bool:
+    """Return whether this seat was closed by a stop or a dismissal, which the office can undo."""
+    stage = judge.round.stage
+    return judge.account.is_active and (stage is Stage.STOPPED or (not judge.is_active and stage in UNTIL_CLOSE))
+
+
+def why_all_expired(seats: Sequence[Judge]) -> str | None:
+    """Return the refusal for a slip none of whose `seats` is open. A seat that may reopen counts first."""
+    return why_expired(next(filter(_may_reopen, seats), seats[0]))
 
 
 def why_seat_closed(judge: Judge) -> str:
@@ -190,7 +207,7 @@ def why_not_use(slip: JudgeSlip | None) -> str | None:
             "这张评委条在别的手机上用过了，或者已经在微信里打开过。先用微信扫的，请再用微信扫一次，接着评。"
             f"要换手机或浏览器的，{issuer}换一张新的；已经传上去的分都在。"
         )
-    return None if open_seats(slip.judge) else why_expired(slip.judge)
+    return None if open_seats(slip.judge) else why_all_expired(_seats_of_slip(slip.judge))
 
 
 def use_slip(slip: JudgeSlip, *, at: datetime) -> None:
