@@ -92,7 +92,8 @@ def test_discarding_stands_apart_and_takes_the_submission_along(house, lin, phon
     expect(notices).to_contain_text("评过的 3 项")
     expect(phone.page.locator("#station-1")).to_have_count(0)
     phone.look("buttons")
-    again, discard = (button.bounding_box() for button in notices.get_by_role("button").all())
+    boxes = "buttons => buttons.map(button => button.getBoundingClientRect().toJSON())"
+    again, discard = notices.get_by_role("button").evaluate_all(boxes)  # at once, since the lines above still change
     assert max(discard["x"] - again["x"] - again["width"], discard["y"] - again["y"] - again["height"]) >= 20
     phone.press("放弃这些评分")
     expect(notices).not_to_contain_text("放弃这些评分")
