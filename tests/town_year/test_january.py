@@ -35,7 +35,7 @@ def refusal_of(town, meeting, minutes):
 def open_posts(office):
     office.click("组织")
     office.click_name("第一党支部")
-    office.click("登记任职")
+    office.click("登记任免")
 
 
 def test_town_that_begins_in_january_submits_last_years_yearbook(town):
@@ -53,7 +53,7 @@ def test_town_that_begins_in_january_submits_last_years_yearbook(town):
     meetings.record_lecture_late(town)
 
     refusal = refusal_of(town, COMMITTEE, COMMITTEE_MINUTES)
-    assert ("任职日期" in refusal, "名册日期" in refusal) == (True, False)
+    assert ("任职日期" in refusal, "点“登记任免”" in refusal, "名册日期" in refusal) == (True, True, False)
     for name, post in POSTS.items():
         open_posts(office)
         office.click_name(name)

@@ -1,9 +1,13 @@
 """Room to sign: from the empty lines and tall rows of a Word file to the blocks of a paper."""
 
+from io import BytesIO
+
 import pytest
+from docx import Document
 
 from tests.meetings.reading.word_files import packed, paragraph, run
-from xiqiao.core.papers.blocks import Gap
+from xiqiao.core.papers.blocks import Gap, Paper
+from xiqiao.core.papers.word import word_of
 from xiqiao.meetings.reading.formatted_text import blocks_of, unformatted, without_marks
 from xiqiao.meetings.reading.word_file import read_word_file
 
@@ -30,8 +34,8 @@ def table(*rows):
     return f"<w:tbl>{''.join(rows)}</w:tbl>"
 
 
-def read(body):
-    return read_word_file(packed(body)).text
+def read(body, **options):
+    return read_word_file(packed(body), **options).text
 
 
 def gaps(text, **options):
@@ -88,11 +92,48 @@ def test_tall_row_keeps_its_height_only_where_it_is_filled_in_by_hand(cells, hei
     assert read(table(row(*cells, height=height))) == f"[表格]\n{text}\n[/表格]"
 
 
-@pytest.mark.parametrize(("line_count", "room"), [(1, [8, 8]), (8, [8, 4]), (11, [8, 0]), (14, [5, 0]), (30, [8, 8])])
+@pytest.mark.parametrize(("line_count", "room"), [(1, [8, 8]), (10, [8, 4]), (13, [8, 0]), (16, [6, 0]), (30, [8, 8])])
 def test_room_shrinks_only_to_save_a_page_and_that_to_sign_shrinks_last(line_count, room):
     form = table(row("到会党员签名", "", height=TALL), row("备注", "", height=TALL))
     text = read(lines(*[CONTENT] * (line_count + 1)) + form)
     assert [line.count(BREAK) for line in text.split("\n")[-3:-1]] == room
+
+
+def form(line_count):
+    head = row("时间", "2026年6月19日9:00", "地点", "村党群服务中心") + row("应到", "18人", "实到", "18人") * 2
+    wide_rows = row("会议内容", lines(*[CONTENT] * line_count)) + row("到会党员签名", "", height=TALL)
+    span = '</w:tc><w:tc><w:tcPr><w:gridSpan w:val="3"/></w:tcPr>'
+    return lines("党员大会记录") + table(head, wide_rows.replace("</w:tc><w:tc>", span))
+
+
+@pytest.mark.parametrize(
+    ("line_count", "is_table_form", "room"),
+    [
+        (2, False, 8),
+        (19, False, 4),
+        (21, False, 3),
+        (25, False, 8),
+        (2, True, 8),
+        (4, True, 7),
+        (7, True, 4),
+        (8, True, 8),
+    ],
+)
+def test_sign_cell_shrinks_to_the_page_of_its_form_unless_too_little_would_be_left(line_count, is_table_form, room):
+    text = read(form(line_count), is_table_form=is_table_form)
+    assert text.partition("到会党员签名")[2].count(BREAK) == room
+
+
+@pytest.mark.parametrize(("line_count", "room"), [(19, 3), (20, 3), (21, 9)])
+def test_empty_lines_shrink_to_the_least_room_of_a_full_page(line_count, room):
+    assert gaps(read(lines(*[CONTENT] * line_count, SIGN, EMPTY * 9, "党支部"))) == room
+
+
+@pytest.mark.parametrize(("has_room", "long_rows", "margin"), [(True, set(), 19), (False, {0}, 25)])
+def test_sign_cell_is_not_divided_and_gets_a_taller_page_except_in_earlier_layouts(has_room, long_rows, margin):
+    [grid] = blocks_of(f"[表格]\n到会党员签名｜{BREAK * 14}\n[/表格]", has_room=has_room)
+    [section] = Document(BytesIO(word_of([Paper("记录", [grid])]))).sections
+    assert (grid.long_rows, grid.has_room, round(section.top_margin.mm)) == (long_rows, has_room, margin)
 
 
 @pytest.mark.parametrize(

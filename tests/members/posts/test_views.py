@@ -229,7 +229,7 @@ def test_term_cannot_be_withdrawn_once_its_secretary_has_a_successor(context):
     leave(post, date(2026, 6, 30))
     appoint(successor, PostKind.SECRETARY, "2026-07-01", "东二")
     assert_refused(
-        "莫接任从2026年7月1日起任书记。请先在单位页面点“登记任职”", withdraw_term, branch, "2026-06-01", by=clerk
+        "莫接任从2026年7月1日起任书记。请先在单位页面点“登记任免”", withdraw_term, branch, "2026-06-01", by=clerk
     )
 
 

@@ -73,7 +73,7 @@ def _empty_roll_advice(unit: Unit, kinds: Collection[Kind], on: date) -> str:
         later_posts = [post for post in posts_to_come(unit.id, on) if post.kind in COMMITTEE]
         if later_posts and on >= (unit.founded_on or date.min):
             advice += (
-                f"委员的“任职日期”最早是{day(later_posts[0].since)}。写晚了的，请在单位页面点“登记任职”，"
+                f"委员的“任职日期”最早是{day(later_posts[0].since)}。写晚了的，请在单位页面点“登记任免”，"
                 "在“登记免职”下面逐条打开，点“撤销这条任职”，再按实际的日期登记。"
             )
         elif advice:

@@ -20,6 +20,8 @@ from xiqiao.files.store import digest_of
 from xiqiao.files.uploads import Inspected, Received, clean_file_name, inspect, inspect_uploads, sniff
 from xiqiao.meetings.attachments.actions import MOST_FILES
 from xiqiao.meetings.reading.word_file import NO_TEXT, WordPicture, read_word_file
+from xiqiao.meetings.settings import TABLE_REQUIRED
+from xiqiao.rulebook.queries import in_force
 
 GONE = "时间太久，没有留住。需要的请另存为 jpg，再加到“照片”里。"
 
@@ -74,7 +76,9 @@ def _add_file(chosen: ChosenFiles, file: Received) -> None:
 
 def _add_word_file(chosen: ChosenFiles, name: str, content: bytes) -> None:
     notices = list[str]()
-    text, pictures = read_word_file(content, warn=lambda notice: notices.append(f"{name} 里的{notice}"))
+    text, pictures = read_word_file(
+        content, warn=lambda notice: notices.append(f"{name} 里的{notice}"), is_table_form=in_force(TABLE_REQUIRED)
+    )
     count = len(pictures)
     if count > MOST_FILES:
         raise RuleBroken(f"{name}：有 {count} 张图片，一份记录最多 {MOST_FILES} 张。请删去一些再传。", "file")

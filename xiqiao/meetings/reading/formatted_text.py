@@ -53,7 +53,7 @@ def blocks_of(text: str, *, has_room: bool = True) -> list[Block]:
     """Return the paragraphs, lists and tables of a text, and its room to write if it `has_room`."""
     blocks: list[Block] = []
     for number, part in enumerate(WHOLE_TABLE.split(text)):  # every second part is a captured table
-        blocks += _table(part) if number % 2 else _paragraphs(with_marked_room(part) if has_room else part)
+        blocks += _table(part, has_room) if number % 2 else _paragraphs(with_marked_room(part) if has_room else part)
     room = Text((Run(LINE_BREAK),))
     return [Gap(is_room=True) if has_room and block == room else block for block in blocks]
 
@@ -103,7 +103,7 @@ def _runs(text: str) -> Runs:
     return tuple(Run(part, bool(number % 2)) for number, part in enumerate(BOLD.split(text)) if part)
 
 
-def _table(text: str) -> list[Block]:
+def _table(text: str, has_room: bool) -> list[Block]:
     """Return the table of these lines, or the lines with their marks if there are none or too many columns."""
     lines = [line for line in text.split("\n") if line.strip()]
     rows = [[cell.strip() for cell in re.split("\t" if "\t" in line else "｜", line)] for line in lines]
@@ -125,7 +125,8 @@ def _table(text: str) -> list[Block]:
             across = down = 1
         cell_text = "" if texts[row][column] in JOIN_MARKS else texts[row][column]
         cells[row, column] = Cell(tuple(_runs(line.strip()) for line in cell_text.split(LINE_BREAK)), across, down)
-    return [Grid(tuple(tuple(cells[row, column] for column in range(width)) for row in range(len(texts))))]
+    grid_rows = tuple(tuple(cells[row, column] for column in range(width)) for row in range(len(texts)))
+    return [Grid(grid_rows, keeps_room=has_room)]
 
 
 def _count_marks(mark: str, texts: Iterable[str]) -> int:

@@ -10,7 +10,7 @@ from xiqiao.meetings.reading import marks
 from xiqiao.meetings.reading.formatted_text import blocks_of
 from xiqiao.meetings.reading.pasted_headings import HEADING
 
-_LABEL = re.compile(rf"{marks.LABEL_PREFIX}(时间|地点|主持人?|记录人?|授课人)\s*[:：]")
+ROW_LABEL = re.compile(rf"{marks.LABEL_PREFIX}(时间|地点|主持人?|记录人?|授课人)\s*[:：]")
 _ROW_LABELS = {"主持": "主持人", "记录": "记录人"}
 
 
@@ -20,7 +20,7 @@ def repeated_lines(text: str, time: marks.DayMark, facts: Mapping[str, str]) -> 
     `facts` has the values of the rows besides 时间, by their labels.
     """
     lines = {}
-    for index, block in enumerate(blocks_of(text) if _LABEL.search(marks.plain_text(text)) else ()):
+    for index, block in enumerate(blocks_of(text) if ROW_LABEL.search(marks.plain_text(text)) else ()):
         if HEADING.search(block.text):
             break
         pairs = _labelled_values(block.text) if isinstance(block, Text) else []
@@ -31,7 +31,7 @@ def repeated_lines(text: str, time: marks.DayMark, facts: Mapping[str, str]) -> 
 
 def _labelled_values(line: str) -> list[tuple[str, str]]:
     """Return the pairs of label and value; none if the line has anything else, or a label without a value."""
-    opening, *parts = _LABEL.split(marks.with_plain_labels(line))
+    opening, *parts = ROW_LABEL.split(marks.with_plain_labels(line))
     labels = [_ROW_LABELS.get(label, label) for label in parts[::2]]
     values = [value.strip(" 　\t，,；;。") for value in parts[1::2]]
     return [] if opening or not all(values) else list(zip(labels, values, strict=True))

@@ -7,10 +7,12 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from math import ceil
+from typing import NamedTuple
 
-from xiqiao.core.papers.blocks import Block, Grid
+from xiqiao.core.papers.blocks import Block, Gap, Grid, Text, text_of_runs
 from xiqiao.core.papers.word import width_of
 from xiqiao.meetings.reading.formatted_text import JOIN_MARKS, LEAST_ROOM, LINE_BREAK, MOST_ROOM, blocks_of
+from xiqiao.meetings.reading.repeated_lines import ROW_LABEL
 
 #: Stands among the lines where a page begins or a picture stands, which empty lines may only make way for.
 NEW_PAGE = "\f"
@@ -24,12 +26,28 @@ _LONGEST_LABELS = 40
 _LONGEST_GAP = 8
 #: Characters of a printed line.
 _LINE_LENGTH = 31
-#: Lines that a page leaves for the text beside 登记事项 and our signatures, as measured: with a reserve for votes, in
-#: the Word file, and in a browser.
-_PAGE_LINES = (22, 23, 24)
-#: Height of a line of a table, and of the borders of a row, in lines of text.
-_CELL_LINE = 0.86
-_ROW_BORDERS = 0.1
+#: Least room to sign in the table form, about 3 cm.
+_LEAST_IN_TABLE_FORM = 4
+#: More lines than these never fit one page.
+_MOST_LINES_OF_A_PAGE = 72
+#: Points of a line of room.
+_ROOM_LINE = 22.4
+
+
+class _Page(NamedTuple):
+    """What one page leaves for the text, as measured for 18 members. Heights are points, and widths characters."""
+
+    height: int
+    line: float
+    line_width: int
+    cell_line: float
+    row_borders: int
+    table_width: int
+
+
+#: The page of the Word file and that of a browser, for her own form and for the table form.
+_OWN_PAGES = (_Page(577, 22.4, _LINE_LENGTH, 19.2, 2, 37), _Page(552, 22, 39, 17, 6, 39))
+_TABLE_PAGES = (_Page(268, 29, 28, 22.4, 2, 31), _Page(310, 22, 41, 17, 6, 39))
 
 
 def _words(text: str) -> str:
@@ -99,15 +117,28 @@ def _cells_to_fill_in(cells: Sequence[str]) -> list[int]:
     return (blanks or [last]) if is_blank or _SIGNATURE.search(text) else []
 
 
-def fitted(lines: Sequence[str]) -> str:
-    """Join the lines. Room shrinks where that saves a second page: first that for other entries, then that to sign."""
+def fitted(lines: Sequence[str], *, is_table_form: bool = False) -> str:
+    """Join the lines. Room shrinks where that saves a second page: first that for other entries, then that to sign.
+
+    It aims at one page in both programs, if possible with a line to spare, and else in a browser alone. If not even
+    the least room fits, all room stays.
+    """
+    least = _LEAST_IN_TABLE_FORM if is_table_form else LEAST_ROOM
     limits = [(MOST_ROOM, other) for other in (*range(MOST_ROOM, LEAST_ROOM, -2), 0)]
-    limits += [(signing, 0) for signing in range(MOST_ROOM - 1, LEAST_ROOM - 1, -1)]
-    is_short = sum(map(bool, lines)) <= 3 * max(_PAGE_LINES)
-    for page_lines in _PAGE_LINES if is_short else ():
-        if _height(_joined(lines, *limits[-1])) <= page_lines:
-            return next(text for limit in limits if _height(text := _joined(lines, *limit)) <= page_lines)
-    return _joined(lines, *limits[0])
+    limits += [(signing, 0) for signing in range(MOST_ROOM - 1, least - 1, -1)]
+    is_short = sum(map(bool, lines)) <= _MOST_LINES_OF_A_PAGE
+    texts = list(dict.fromkeys(_joined(lines, *limit) for limit in (limits if is_short else limits[:1])))
+    if len(texts) == 1:
+        return texts[0]
+    word, browser = _TABLE_PAGES if is_table_form else _OWN_PAGES
+    printed = {text: _printed_blocks(text, is_table_form=is_table_form) for text in texts}
+    fitting_texts = (
+        text
+        for pages, spare in (((word, browser), _ROOM_LINE), ((word, browser), 0), ((browser,), 0))
+        for text, blocks in printed.items()
+        if all(sum(_height(block, page) for block in blocks) + spare <= page.height for page in pages)
+    )
+    return next(fitting_texts, texts[0])
 
 
 def _joined(lines: Iterable[str], most_to_sign: int, most_other: int) -> str:
@@ -129,17 +160,33 @@ def _limited_breaks(line: str, most: int) -> str:
     return _BREAKS.sub(lambda run: LINE_BREAK * min(run[1].count(LINE_BREAK), most or bool(run[2])), line)
 
 
-def _line_count(text: str) -> int:
-    return max(1, ceil(width_of(text) / _LINE_LENGTH))
+def _line_count(text: str, width: float = _LINE_LENGTH) -> int:
+    return max(1, ceil(width_of(text) / max(1, width)))
 
 
-def _height(text: str) -> float:
-    """Estimate the printed lines of a text."""
-    return sum(map(_block_height, blocks_of(text)))
+def _printed_blocks(text: str, *, is_table_form: bool) -> list[Block]:
+    """Return the blocks of a text, without the lines that the table form will probably omit as repeated."""
+    return [
+        block
+        for block in blocks_of(text)
+        if not (is_table_form and isinstance(block, Text) and ROW_LABEL.match(block.text))
+    ]
 
 
-def _block_height(block: Block) -> float:
-    if not isinstance(block, Grid):
-        return sum(_line_count(f"　　{line}") for line in block.text.split("\n"))
-    lines = (max(count, 1.5 * (index in block.empty_rows)) for index, count in enumerate(block.line_counts))
-    return sum(_CELL_LINE * count + _ROW_BORDERS for count in lines)
+def _height(block: Block, page: _Page) -> float:
+    """Estimate the printed height of a block."""
+    if isinstance(block, Grid):
+        return sum(_row_height(block, index, page) for index in range(len(block.rows)))
+    if isinstance(block, Gap):
+        return _ROOM_LINE
+    return page.line * sum(_line_count(f"　　{line}", page.line_width) for line in block.text.split("\n"))
+
+
+def _row_height(grid: Grid, index: int, page: _Page) -> float:
+    counts = [1.5 if index in grid.empty_rows else 1]
+    shares = grid.shares
+    for column, cell in enumerate(grid.rows[index]):
+        if cell:
+            width = page.table_width * sum(shares[column : column + cell.across]) / 100 - 1
+            counts.append(sum(_line_count(text_of_runs(line), width) for line in cell.lines) / cell.down)
+    return page.cell_line * max(counts) + page.row_borders

@@ -49,10 +49,13 @@ class WordContent(NamedTuple):
     pictures: list[WordPicture]
 
 
-def read_word_file(content: bytes, warn: Callable[[str], object] | None = None) -> WordContent:
+def read_word_file(
+    content: bytes, warn: Callable[[str], object] | None = None, *, is_table_form: bool = False
+) -> WordContent:
     """Return text and pictures of a .docx that passed the checks of an upload. Raises RuleBroken.
 
-    If the text lacks something that Word shows, `warn` is called with one notice that names it.
+    If the text lacks something that Word shows, `warn` is called with one notice that names it. Room to sign is
+    fitted to the form in which the text will be printed.
     """
     try:
         if _has_too_many_tags(content):
@@ -62,7 +65,8 @@ def read_word_file(content: bytes, warn: Callable[[str], object] | None = None) 
             raise RuleBroken(TOO_LONG, "file")
         document = _opened(content, part_name)
         reader = WordText(document)
-        result = WordContent(fitted(list(_limited_lines(reader))), list(_pictures(document, reader.omissions)))
+        text = fitted(list(_limited_lines(reader)), is_table_form=is_table_form)
+        result = WordContent(text, list(_pictures(document, reader.omissions)))
     except RuleBroken:
         raise
     except Exception as error:  # the parsers raise all kinds of errors for a damaged file

@@ -25,7 +25,7 @@ def apply_marks(content: bytes, *, has_room: bool = False) -> bytes:
     body = document.element.body
     for element in list(body.iter(qn("w:p"))):
         if _text(element).endswith(TABLE):
-            _replace_table(element)
+            _replace_table(element, has_room=has_room)
     for element in list(body.iter(qn("w:r"))):
         if has_room and (run := WordRun(element, NO_PARENT)).text.startswith(LINE_BREAK):
             run.text = run.text.removeprefix(LINE_BREAK)
@@ -40,7 +40,7 @@ def _text(element: BaseOxmlElement) -> str:
     return Paragraph(element, NO_PARENT).text.strip(" ")
 
 
-def _replace_table(first: BaseOxmlElement) -> None:
+def _replace_table(first: BaseOxmlElement, *, has_room: bool) -> None:
     """Replace the paragraphs from `first` to the end mark by a table. Marks that make no table stay as they are.
 
     A label before the start mark, such as 决议：, stays above the table. The last paragraph stays too, empty, because
@@ -52,7 +52,7 @@ def _replace_table(first: BaseOxmlElement) -> None:
         if next_element is None or next_element.tag != qn("w:p"):
             return
         paragraphs.append(next_element)
-    grid = blocks_of("\n".join([TABLE, *map(_text, paragraphs[1:])]))[0]
+    grid = blocks_of("\n".join([TABLE, *map(_text, paragraphs[1:])]), has_room=has_room)[0]
     if not isinstance(grid, Grid):
         return
     scratch_file = WordFile()  # draws the table as built-in forms do; it is then moved into the document

@@ -172,7 +172,7 @@ def withdraw_term(unit: Unit, first_day: str, *, by: Person) -> str:
     ended_posts = posts.where(Post.until == eve(latest.began_on), Post.left_basis == latest.basis)
     for post in db.session.scalars(ended_posts):
         if why_taken := _why_taken(post, until=None):
-            advice = "请先在单位页面点“登记任职”，在“登记免职”下面打开这一条，点“撤销这条任职”，再撤销换届。"
+            advice = "请先在单位页面点“登记任免”，在“登记免职”下面打开这一条，点“撤销这条任职”，再撤销换届。"
             raise RuleBroken(why_taken + advice)
         return_to_post(post, by=by)
     if len(terms) > 1:
