@@ -35,7 +35,7 @@ _ROOM_LINE = 22.4
 
 
 class _Page(NamedTuple):
-    """What one page leaves for the text, as measured for 18 members. Heights are points, and widths characters."""
+    """Space for the text on one page, as measured for 18 members. Heights are points, and widths characters."""
 
     height: int
     line: float
