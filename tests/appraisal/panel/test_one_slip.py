@@ -18,6 +18,7 @@ from tests.visitor import Visitor
 from xiqiao.appraisal.judging.marks_file import FORMAT
 from xiqiao.appraisal.new_round.actions import Guest
 from xiqiao.appraisal.panel.slips import appoint_guest, code_of, valid_slip
+from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import SCORES_OUTSIDE
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import effective_sheet
@@ -174,7 +175,18 @@ def test_slip_whose_last_open_seat_may_come_back_is_to_be_kept(phone, lin, in_db
     for page in (phone.open(DAY, status=403), phone.open(in_db(slip_path), status=404)):
         assert reason in page
         assert "评委条和手机里没有上传的评分请先留着" in page
+        assert "重新发起的，请向党建办要新的评委条" in page
         assert "失效" not in page
+
+
+def test_slip_of_a_round_stopped_during_its_notice_has_expired(phone, visitor, in_db):
+    def start_notice():
+        loaded(1).stage = Stage.NOTICE
+
+    in_db(start_notice)
+    visitor("chen").fill_in("/rounds/1/stop", reason="分值有误")
+    for page in (phone.open(DAY, status=403), phone.open(in_db(slip_path), status=404)):
+        assert ("评委条失效了" in page, "恢复" in page) == (True, False)
 
 
 def test_reissue_voids_the_slip_in_all_rounds_and_leaves_an_ended_one_closed(phone, server, lin, in_db):
