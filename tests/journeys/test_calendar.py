@@ -54,14 +54,14 @@ def test_event_notice_can_be_saved_as_a_picture_and_replies_can_be_pasted_from_a
         key = published("东一", SOON, title="走访老党员", wants_reply=True).id
         names = [member.name for member in expected_people(loaded(key))]
     feng = walker("feng", size="360x740").open(f"/calendar/events/{key}")
-    feng.follow("全文和图片")
+    feng.follow("通知和海报")
     feng.arrives("活动通知")
     feng.press("保存为图片")
     expect(feng.page.locator("#picture img")).to_have_js_property("naturalWidth", 750)
     chain = feng.page.locator("#text").inner_text() + "".join(
         f"{name}\n{number}. " for number, name in enumerate(names, 2)
     )
-    feng.follow("登记接龙")
+    feng.follow("粘贴接龙")
     feng.arrives("回复和签到")
     feng.field("粘贴接龙").fill(chain)
     feng.press("核对接龙")

@@ -5,6 +5,7 @@ import re
 from playwright.sync_api import expect
 
 from tests.journeys.browser_user import PHONE, measures
+from tests.journeys.judging import card, tap
 from tests.meetings.helpers import started
 from tests.meetings.ready import finalised, ready
 from xiqiao.core.db import db
@@ -132,3 +133,29 @@ def test_chosen_mark_and_current_tab_are_visible_in_forced_colours(gu):
     assert {edge for is_current, edge in edges if is_current}.isdisjoint(
         edge for is_current, edge in edges if not is_current
     )
+
+
+def test_tab_enters_an_unscored_item_at_its_first_mark_also_after_clearing_it(gu):
+    item = card(gu, "无障碍与适老")
+    clear = item.locator(".clear-mark label")
+
+    def assert_unscored():
+        item.focus()
+        gu.page.keyboard.press("Tab")
+        expect(item.get_by_role("radio").first).to_be_focused()
+        expect(clear).to_be_hidden()
+
+    assert_unscored()
+    tap(gu, "无障碍与适老", "B")
+    clear.click()
+    assert_unscored()
+    item.locator("[data-other]").fill("1.5")
+    expect(clear).to_be_visible()
+
+
+def test_reason_for_a_leave_is_in_sight_with_its_button(walker):
+    feng = walker("feng", size=PHONE).open("/calendar/events/1/replies")
+    feng.page.locator(".names label").nth(1).click()
+    expect(feng.page.get_by_role("button", name="请假", exact=True)).to_be_in_viewport()
+    expect(feng.field("请假原因")).to_be_in_viewport()
+    feng.step("leave")
