@@ -1,5 +1,7 @@
 """What other features are told of matters: a unit that was merged hands on what is open, and keeps what it has done."""
 
+from datetime import timedelta
+
 import pytest
 
 from tests.cast import account, unit
@@ -8,8 +10,10 @@ from tests.matters.telling import accepted, done, dropped, load, planned, rated,
 from tests.organisation.helpers import BASIS, branch
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
+from xiqiao.matters.holders import units_to_hand_to
 from xiqiao.matters.hooks import MattersOnUnits, MatterTargets
 from xiqiao.matters.models import MatterState
+from xiqiao.organisation.actions import move_unit
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.queries import town
 
@@ -61,3 +65,14 @@ def test_unit_with_open_matters_cannot_be_dissolved():
 def test_matter_reference_resolves_to_the_url_of_the_matter_page(app, person):
     with app.test_request_context():
         assert MatterTargets().url(reported().reference, person("wen")) == "/matters/1"
+
+
+def test_direct_report_stays_hidden_from_the_village_that_its_branch_has_left():
+    matter, later = reported(is_direct=True, at="东一"), reported(is_direct=True, at="东一")
+    later.begun_on = today() + timedelta(days=1)
+    move_unit(unit("东一"), unit("樵西村"), since=today(), basis=BASIS, by=account("lin"))
+    db.session.commit()
+    villages = {unit("樵东村"), unit("樵西村")}
+    assert villages & set(units_to_hand_to(load(matter.id))) == set()
+    assert villages & set(units_to_hand_to(load(later.id))) == {unit("樵东村")}
+    assert "不能再交给" in refusal(accepted, load(matter.id), to=unit("樵东村"), by="lin")
