@@ -2,6 +2,9 @@
 
 import re
 
+import pytest
+
+from tests.accounts.access import give
 from tests.appraisal.results.helpers import upheld
 from tests.appraisal.rounds.helpers import (
     all_submitted,
@@ -13,11 +16,13 @@ from tests.appraisal.rounds.helpers import (
     scoring,
     submitted,
 )
+from tests.home.handing_over import held
 from xiqiao.appraisal.results.progress import grid_of, progress_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sign_offs.actions import confirm_sign_off, last_sign_off
 from xiqiao.appraisal.sign_offs.signed_lists import sign_list
 from xiqiao.core.clock import today
+from xiqiao.core.roles import Role
 
 
 def test_substitute_judge_skips_stations_that_the_dismissed_judge_has_scored(lin, in_db):
@@ -35,6 +40,34 @@ def test_substitute_judge_skips_stations_that_the_dismissed_judge_has_scored(lin
     with in_db:
         owed = {judge.name: [station.id for station in owed] for judge, owed in progress_of(loaded(1)).owed}
         assert (owed["评委f"], owed["评委a"]) == ([2, 3], [1, 2, 3])
+
+
+@pytest.mark.parametrize(
+    ("scored", "left", "substitutes"),
+    [("bc", "bc", "fg"), ("e", "e", ""), ("be", "b", "")],
+    ids=["two were replaced", "the newest left", "the newest scored there too"],
+)
+def test_no_substitute_is_proposed_unless_it_is_clear(lin, in_db, scored, left, substitutes):
+    with in_db:
+        round_, stations = scoring()
+        for letter in scored:
+            submitted(round_, stations[0], f"judge-{letter}")
+        for letter in left:
+            dismissed(round_, f"judge-{letter}")
+        for letter in substitutes:
+            appointed(round_, f"judge-{letter}")
+    link = re.findall(r'href="([^"]*replaced=\d+)"', lin.open("/rounds/1").html)[0]
+    assert lin.open(link).form("/rounds/1/panel/absences/new")["fields"]["judge_id"] == ""
+
+
+def test_ending_the_role_of_a_seated_judge_says_that_the_seat_stays(visitor, in_db):
+    with in_db:
+        scoring()
+        seated, unseated = held(Role.JUDGE, "judge-b").id, give("mai", Role.JUDGE, "西樵镇").id
+    aan = visitor("aan")
+    for key, has_seat in ((seated, True), (unseated, False)):
+        page = aan.open(f"/grants/{key}/end")
+        assert ("照常能评分" in page, "即失效" in page) == (has_seat, not has_seat)
 
 
 def test_station_page_warns_the_office_that_a_dismissed_judge_cannot_take_a_second_look(lin, visitor, in_db):
