@@ -11,7 +11,7 @@ from tests.meetings.ready import made_ready
 from xiqiao.meetings.attendance.models import AbsenceReason, Presence
 from xiqiao.meetings.records.creation import outline_of
 
-LEAVE_HINT = "可能写进会议记录，本支部党员和上级都看得到"
+LEAVE_HINT = "可能写进会议记录，本支部党员、承办单位和上级都看得到"
 
 
 @pytest.mark.parametrize("has_account", [True, False])
