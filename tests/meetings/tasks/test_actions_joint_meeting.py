@@ -20,7 +20,7 @@ def test_joint_meeting_task_can_be_assigned_to_a_cadre_of_another_branch(visitor
     wen, address = visitor("wen"), f"/meetings/{begin('樵东村', kinds=JOINT)}/tasks/new"
     given = wen.fill_in(address, text="协调改造公交站", owner_name="陈立民")
     branch = in_db(lambda: member("陈立民").branch.short_name)
-    assert f"陈立民（{branch}）会在自己的工作台看到" in wen.open(given.location)
+    assert f"陈立民（{branch}）也看得到这项任务" in wen.open(given.location)
     assert "协调改造公交站" in visitor("chen").open("/tasks?mine=y")
     wen.fill_in("/tasks/1/owner", owner_name="陈立民、周小敏、何炳坤", reason="一起办")
     assert in_db(lambda: owner_ids(one(Task)) == {member(name).id for name in ("陈立民", "周小敏", "何炳坤")})
