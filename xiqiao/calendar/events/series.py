@@ -18,6 +18,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import start_of_day
 from xiqiao.core.dates import later
 from xiqiao.core.db import Model, Reference, Versioned, db, link_table
+from xiqiao.core.display.formatting import day as day_text
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.storage.tree_order import tree_order
@@ -118,6 +119,36 @@ class Series(Model, Planned, Versioned):
     def rhythm_text(self) -> str:
         """Return rule and hours in words: 每周二 15:00–18:30."""
         return f"{self.rhythm.as_text()} {clock_of(self.starts_minute)}–{clock_of(self.ends_minute)}"
+
+    @property
+    def is_empty(self) -> bool:
+        """Return whether the series was ended or replaced before it began."""
+        return self.until is not None and self.until < self.since
+
+    @property
+    def span_text(self) -> str:
+        """Return the days that tell the parts of a changed series apart: 2027年1月1日至2027年6月30日."""
+        if self.is_empty:
+            return f"原定{day_text(self.since)}起，没有开始"
+        return f"{day_text(self.since)}至{day_text(self.until)}" if self.until else f"{day_text(self.since)}起"
+
+    def overlaps(self, since: date, until: date | None) -> bool:
+        """Return whether the series runs on one of these days. `until` is None for no end."""
+        return max(since, self.since) <= min(until or date.max, self.until or date.max)
+
+
+def parts_of(series: Series) -> list[Series]:
+    """Return the series with all that it continues or that continue those, by their first days.
+
+    Each change starts a new part. A part may be changed several times, so the parts form a tree.
+    """
+    first_id = series.id
+    while former_id := db.session.scalar(select(Series.continues_id).where(Series.id == first_id)):
+        first_id = former_id
+    ids = [first_id]
+    for part_id in ids:  # the list grows while it is read
+        ids += db.session.scalars(select(Series.id).where(Series.continues_id == part_id))
+    return list(db.session.scalars(select(Series).where(Series.id.in_(ids)).order_by(Series.since, Series.id)))
 
 
 def series_or_404(series_id: int) -> Series:

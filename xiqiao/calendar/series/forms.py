@@ -1,6 +1,7 @@
 """Form of a series, and its conversion from and to `Series`."""
 
 from collections.abc import Iterator, Sequence
+from datetime import date
 from typing import Any
 
 from wtforms import BooleanField, HiddenField, IntegerField, RadioField, SelectField
@@ -69,6 +70,8 @@ class SeriesForm(PlannedForm):
     preview: SeriesPreview | None = None
     #: Units that hold the series of the preview.
     holder_names: Sequence[str] = ()
+    #: Last day of a change that ends the series earlier than before, which the preview points out.
+    new_end: date | None = None
     #: Series that is changed; None for a new one.
     old_series: Series | None = None
 

@@ -1,16 +1,31 @@
 """Pages of 系列活动: plan one, look at its dates, change it from a date on, end it."""
 
+from datetime import date
 from types import SimpleNamespace
 
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
 from sqlalchemy import select
 
-from xiqiao.calendar.events.series import Series, coming_days, preview_of, refusing_events, series_inside, series_or_404
+from xiqiao.calendar.events.series import (
+    Series,
+    coming_days,
+    parts_of,
+    preview_of,
+    refusing_events,
+    series_inside,
+    series_or_404,
+)
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.planning.unit_choice import unit_choice_page, unit_to_plan_for
 from xiqiao.calendar.replies.sign_ups import sign_up_warning
-from xiqiao.calendar.series.actions import ask_for_replies, change_following, end_series, plan_series
+from xiqiao.calendar.series.actions import (
+    ask_for_replies,
+    change_following,
+    end_series,
+    plan_series,
+    refuse_other_parts,
+)
 from xiqiao.calendar.series.forms import (
     SeriesForm,
     blank_series_values,
@@ -93,10 +108,22 @@ def change(series_id: int) -> Response:
     fill_series_choices(form, series.unit, series)
     form.needs(reason="请写明原因。")
     if form.validate_and_run(lambda: _preview_or_save(form, series.unit), values) and form.action_result:
-        flash_message("已调整。以前的活动不变。")
+        flash_message(f"已调整。以前的活动不变。{_later_parts_text(form.action_result)}")
         return redirect_to("series.show", series_id=form.action_result.id)
     warning = sign_up_warning(select(Event.id).where(Event.series_id == series_id, Event.starts_at > now()))
-    return render_page("calendar/series/series_edit.html", form.status, form=form, series=series, warning=warning)
+    return render_page(
+        "calendar/series/series_edit.html",
+        form.status,
+        form=form,
+        series=series,
+        warning=warning + _later_parts_text(series),
+    )
+
+
+def _later_parts_text(series: Series) -> str:
+    """Name the parts of the series that follow this one, and that a change of it leaves alone; "" without any."""
+    spans = [part.span_text for part in parts_of(series) if part.since > series.since and not part.is_empty]
+    return f"{'、'.join(spans)}的活动另有安排，不跟着改；要改的，请在“系列活动”里另外调整。" if spans else ""
 
 
 @bp.post("/<int:series_id>/replies")
@@ -119,6 +146,8 @@ def end(series_id: int) -> Response:
     effect = (
         "那天起已发布的取消，草稿删除，改过时间的也一样。半小时内刚发布、没有人回复过的直接撤回。结束以后可以撤回。"
     )
+    if sum(part.overlaps(today(), None) for part in parts_of(series)) > 1:
+        effect = f"这个系列调整过，分成几段，一起结束。{effect}"
     return render_page(
         "ui/ask.html",
         form.status,
@@ -136,11 +165,15 @@ def _preview_or_save(form: SeriesForm, unit: Unit) -> Series | None:
     if form.old_series is not None:
         form.old_series.check_version(form.version.data)
     series = series_from(form, unit)
+    if form.old_series is not None:
+        refuse_other_parts(form.old_series, series.since, series.until)
+        if series.until and series.until < (form.old_series.until or date.max):
+            form.new_end = series.until
     form.preview = preview_of(series, today(), replaced=form.old_series)
     days = [occurrence.actual.day.isoformat() for occurrence in form.preview.dates]
     form.holder_names = [holder.short_name for holder in series.units]
     unit_ids = [holder.id for holder in series.units]
-    digest = digest_of(f"{days}{unit_ids}{form.preview.event_count}".encode())
+    digest = digest_of(f"{days}{unit_ids}{form.preview.event_count}{form.new_end or ''}".encode())
     if form.seen.data != digest:
         form.seen.data = digest
         form.seen.raw_data = None
