@@ -229,3 +229,13 @@ def test_returned_sheet_reopens_its_round_until_it_is_submitted(phone, lin, in_d
     assert "异议成立" in phone.open(DAY)
     assert phone.fill_in(f"{FIRST}/submission").location == "/sheets"
     phone.open(FIRST, status=404)
+
+
+def test_guest_who_joins_a_round_with_teams_is_said_to_need_a_team(lin, in_db):
+    in_db(short_round)
+    address = "/rounds/1/judge-slips/new"
+    for name, judges_each in (("何佩珊", None), ("何佩瑜", 3)):
+        with in_db:
+            loaded(1).judges_each = judges_each
+        page = lin.open(lin.fill_in(address, name=name, unit_id="0", reason="补位").location)
+        assert ("给新评委选组或者加派站点" in page) is bool(judges_each)

@@ -96,6 +96,7 @@ def test_overview_counts_overdue_rectifications_without_naming_a_station(office,
         in_db(lambda station_id=station_id, days=days: rectify(station_id, days))
     page = leader.open("/town")
     assert "2 个站点的星级整改已逾期 已逾期 10 天 查看星级" in page.words
+    assert "1 个站点的星级整改到期" in page.words, "today is its last day"
     assert "东一服务站" not in page
     assert "整改已逾期 2 个" in leader.open("/stars").words
 
