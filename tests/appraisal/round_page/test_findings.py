@@ -57,7 +57,7 @@ class TestTheRound:
         in_db(rated_with_losses)
         words = visitor("chen").open("/rounds/1").words
         assert "✓ 3 个站点参评，全部评上星级" in words
-        assert "与上一次评定相比" not in words
+        assert "与原星级相比" not in words
         assert (
             "党员作用 1 个站点扣分 平均扣 4 分，满分 30 站点标识 现场看到 2 个站点扣分 平均扣 1.5 分，满分 20"
             " 各方面得分率 阵地建设 97% 作用发挥 96% 群众评价 100% 组织建设 100%"
