@@ -107,11 +107,23 @@ SPACIOUS = [
 ]  # fmt: skip
 
 
-def test_paste_keeps_room_to_sign(walker):
+FORM = "<table><tr><td>内容<td><table>{}</table></table>"
+#: Pasted HTML with a table in a table or with a caption, and its text.
+NESTED = [
+    (FORM.format("<tr><td>路灯<td>8<td>2000<tr><td>电线杆<td>2<td>350"), "[表格]\n内容｜路灯 8 2000[换行]电线杆 2 350\n[/表格]\n"),
+    (FORM.format("<tr><td>何<td>√<td>&nbsp;<tr><td>关<td><td>√"), "[表格]\n内容｜何 | √ |[换行]关 |  | √\n[/表格]\n"),
+    (FORM.format("<tr><td rowspan=2>路灯<td>8<tr><td>2"), "[表格]\n内容｜路灯 | 8[换行]| 2\n[/表格]\n"),
+    (FORM.format("<caption>预算</caption><tr><td><p>水泥<p>2<td>8"), "[表格]\n内容｜预算[换行]水泥 2 | 8\n[/表格]\n"),
+    ("<table><tr><td><table><tr><td>路灯<td>8</table></table>", "路灯 8"),
+    ("<table><caption>表1 预算</caption><tr><td>路灯<td>8</table>", "表1 预算\n[表格]\n路灯｜8\n[/表格]\n"),
+]  # fmt: skip
+
+
+def test_paste_keeps_room_to_sign_captions_and_the_cells_of_nested_tables(walker):
     feng = walker("feng")
     feng.open("/meetings/new")
     field = feng.page.locator("#text")
-    for html, text in SPACIOUS:
+    for html, text in (*SPACIOUS, *NESTED):
         field.fill("")
         feng.page.evaluate(PASTE, ["#text", html, ""])
         expect(field).to_have_value(text)
