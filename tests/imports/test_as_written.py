@@ -98,7 +98,7 @@ def test_import_asks_once_whether_to_leave_out_members_who_moved_away(lin):
     path = uploaded(lin, content_of("members-moved-away.xlsx"))
     assert re.search("先说明这 1 处.*“是否迁走”各行不一样，哪些要导入？ 卓少芬.*1 人新增.*岑立新", lin.open(path).words)
     words = answered_page(lin, path, unit_0=ONLY_NO).words
-    assert re.search("1 人都读好了.*岑立新.*1 人不导.*卓少芬.*是否迁走写着“是”", words)
+    assert re.search("1 人可以导入.*没有读：迁往地党组织名称。.*岑立新.*1 人不导.*卓少芬.*是否迁走写着“是”", words)
 
 
 def test_choice_of_rows_by_a_yes_or_no_column_applies_to_all_imported_sheets(take_in, read_again):

@@ -24,11 +24,11 @@ def stations(rows):
     return book(f"村（社区） 站点名称|{rows}", "Sheet")
 
 
-def bring(office, content, kind="members"):
+def bring(office, content, kind="members", heading="都读好了"):
     """Import a list with one answer at most, and return the address of its batch."""
     path = uploaded(office, content, kind)
-    if "都读好了" not in office.open(path):
-        assert "都读好了" in answered_page(office, path)
+    if heading not in office.open(path):
+        assert heading in answered_page(office, path)
     assert "导入了" in confirmed_page(office, path)
     return path
 

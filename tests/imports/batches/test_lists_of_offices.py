@@ -38,7 +38,8 @@ def answer_all(batch, said):
 
 def test_importing_each_sample_spreadsheet_gives_the_expected_questions_and_rows(app, in_db):
     with in_db:  # a row would fill an event of its month, and the cast's events depend on the day of the test
-        db.session.execute(update(Event).values(day=date(2000, 1, 1), last_day=date(2000, 1, 1)))
+        long_ago = date(2000, 1, 1)
+        db.session.execute(update(Event).values(day=long_ago, last_day=long_ago, series_id=None, nominal=None))
     for case in tomllib.loads(LISTS.with_name("lists_of_offices.toml").read_text("utf-8"))["list"]:
         kind, name, said = case["kind"], case.get("file", "名单.csv"), case.get("answers", {})
         content = case["text"].encode("gb18030") if "text" in case else (LISTS / name).read_bytes()

@@ -134,13 +134,13 @@ def test_roster_transfers_nobody_if_it_is_outdated_or_lists_the_member_in_both_b
 
 def test_import_asks_about_incoming_floating_members_but_not_outgoing_ones(lin):
     other = "田启明 男 1960.03 东二 1985.07 1986.07"
-    for header, word, usual in (
-        ("是否为流动党员", "是", "否"),
-        ("是否失联", "是", "否"),
-        ("党员状态", "外出流动", "正常"),
+    for header, word, usual, heading in (
+        ("是否为流动党员", "是", "否", "2 人可以导入"),
+        ("是否失联", "是", "否", "2 人可以导入"),
+        ("党员状态", "外出流动", "正常", "2 人都读好了"),
     ):
         content = roster(f"{NEWCOMER.format('东二')} {word}", f"{other} {usual}", head=f"{HEAD} {header}")
-        assert "2 人都读好了" in lin.open(uploaded(lin, content)), header
+        assert heading in lin.open(uploaded(lin, content)), header
     path = uploaded(lin, roster(f"{NEWCOMER.format('东二')} 流入", f"{other} 是", head=f"{HEAD} 是否为流动党员"))
     assert re.search("1 人都读好了.*田启明.*1 人不导.*岑国栋", answered_page(lin, path, unit_0=NOT_COME_IN).words)
 
@@ -153,7 +153,7 @@ def test_roster_import_remembers_the_row_filter_of_a_column_by_its_header(lin):
     answered_page(lin, path, unit_0=ONLY_NO)
     confirmed_page(lin, path)
     path = uploaded(lin, roster(*(f"{line} 汉" for line in lines), head=f"{head} 民族"))
-    assert re.search("系统里都有了.*1 人不导", lin.open(path).words)
+    assert re.search("没有要导入的.*没有读：民族。.*1 人不导", lin.open(path).words)
     assert "哪些要导入" in answered_page(lin, path, again_0="y")
 
 

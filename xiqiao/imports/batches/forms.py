@@ -36,6 +36,8 @@ class AnswersForm(Form):
     drawn_from = HiddenField()
     #: Posted with the open questions, since radio buttons post nothing while none is chosen.
     shows_questions = BooleanField()
+    #: Posted by the button of `Importer.optional_answer`.
+    gives_optional_answer = BooleanField()
 
     def question_answers(self, batch: Batch) -> dict[str, str]:
         """Return the answers by question. An empty answer means that the question is asked again.
@@ -46,6 +48,8 @@ class AnswersForm(Form):
         answers = dict.fromkeys(fields, "") if self.shows_questions.data else {}
         answers |= {question: field.data for question, field in fields.items() if field.raw_data}
         answers |= new_unit_answers(self, batch)
+        if self.gives_optional_answer.data and (optional := importers()[batch.kind].optional_answer):
+            answers[optional.question] = optional.answer
         for number, question in enumerate(settled_answers(batch)):
             if self[f"again_{number}"].data:
                 answers[question] = ""

@@ -62,10 +62,14 @@ def _grid(sheet: RawSheet, header_field: str, fields: dict[str, tuple[ColumnHead
     row_count = rows_to_header + ROWS_BELOW_HEADER if header_row else HEADER_WITHIN
     paginate = sheet.rows[:row_count]
     width = min(COLUMNS_SHOWN, max(len(cells) for _, _, cells in paginate))
+    columns = [SheetColumn(*fields.get(get_column_letter(number), (None, None))) for number in range(1, width + 1)]
     rows = []
     for number, _, cells in paginate:
         texts = [shown_text(cell)[:CHARACTERS_SHOWN] for cell in cells[:width]]
         texts += [""] * (width - len(texts))
+        if number == header_row:  # a header that is merged downwards has no text in its last row
+            texts = [
+                text or (heading.word if heading else "") for text, (heading, _) in zip(texts, columns, strict=True)
+            ]
         rows.append(SheetRow(number, is_header=number == header_row, cells=texts))
-    columns = [SheetColumn(*fields.get(get_column_letter(number), (None, None))) for number in range(1, width + 1)]
     return SheetGrid(sheet.name, header_field, columns=columns, rows=rows, omitted_rows=len(sheet.rows) - len(rows))

@@ -47,7 +47,7 @@ def read_workbook(
         tables.findings += table.findings
         if sheet.is_too_wide:
             sentence = f"第 {COLUMNS_MOST} 列以后的没有读入。要读的列请移到前面，或删去不用的列再传。"
-            tables.findings.append(RowFinding(WARNING, sheet.name, sentence=sentence))
+            tables.findings.append(RowFinding(WARNING, sheet.name, sentence=sentence, kind=FindingKind.OUT_OF_REACH))
         if table.title:
             tables.titles[sheet.name] = table.title
         headings = tables.headings if table.columns else unread_headings

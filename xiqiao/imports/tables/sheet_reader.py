@@ -226,7 +226,7 @@ class SheetReader:
         """Add an error for each required column whose cell is empty, unless it has an error already."""
         indexes = {column.key: index for index, column in self.table.columns.items()}
         for column in self.table.headers.by_key.values():
-            keys = [key for key in (column.key, column.replaced_by) if key in indexes]
+            keys = [key for key in (column.key, column.replaced_by, column.spare_key) if key and key in indexes]
             has_value = any(row.values.get(key) is not None or key in faulty_keys for key in (*keys, column.key))
             if column.is_required and keys and not has_value:
                 label = column.label

@@ -36,6 +36,7 @@ class FindingKind(StrEnum):
     NO_HEADER = "no_header"  # a sheet in which no header was found
     NO_ROWS = "no_rows"  # a list that has its header and nothing to import
     LAYOUT = "layout"  # no choice of columns could explain the sheet
+    OUT_OF_REACH = "out_of_reach"  # filled columns that are not read until the file is corrected
 
 
 #: Start of the finding about a dropped cell. Stored previews are grouped by it, so do not reword it.

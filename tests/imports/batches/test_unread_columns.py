@@ -1,0 +1,36 @@
+"""The preview names unread columns first, and does not claim that everything was read."""
+
+from tests.imports.books import book
+from tests.imports.staged import confirmed_page, uploaded
+from xiqiao.imports.batches import preview
+
+HEAD = ["标题", "日期"]
+ROWS = [["义诊", "2027-3-9"], ["植树", "2027-3-12"]]
+
+
+def plan_with(*headers):
+    return book([[*HEAD, *headers], *([*row, *["某某"] * len(headers)] for row in ROWS)])
+
+
+def test_unread_column_is_named_above_the_rows_and_changes_the_heading(lin, monkeypatch):
+    monkeypatch.setattr(preview, "FINDINGS_SHOWN", 0)  # as if many other notes came first
+    path = uploaded(lin, plan_with("授课地点", "<b>形式"), "events")
+    page = lin.open(path)
+    assert page.document.text("h1") == "2 个可以导入"
+    assert "没有读：授课地点、&lt;b&gt;形式。要读的，请点 看各列" in page.words.partition("义诊")[0]
+    assert "没有读：授课地点" in confirmed_page(lin, path)
+    assert lin.open(uploaded(lin, plan_with("授课地点"), "events")).document.text("h1") == "没有要导入的"
+
+
+def test_column_without_a_header_changes_the_heading(lin):
+    page = lin.open(uploaded(lin, plan_with(None), "events"))
+    assert (page.document.text("h1"), "请写上表头再传" in page) == ("2 个可以导入", True)
+
+
+def test_line_numbers_weekdays_and_private_columns_are_not_called_unread(lin):
+    path = uploaded(lin, plan_with("序号", "星期", "身份证号", "住址"), "events")
+    page = lin.open(path)
+    assert (page.document.text("h1"), "没有读" in page) == ("2 个都读好了", False)
+    assert "本系统不收：身份证号、住址。" in page
+    fields = lin.open(f"{path}/columns").form(f"{path}/answers")["fields"]
+    assert [key for name, key in fields.items() if name.startswith("column_")] == ["title", "day"]

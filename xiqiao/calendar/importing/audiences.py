@@ -1,0 +1,38 @@
+"""The column 参加范围 of a plan. A row for some people becomes a draft for 受邀人员, which calls nobody yet."""
+
+import re
+
+from xiqiao.core.text.characters import plain_signs
+from xiqiao.imports.importers import OptionalAnswer
+from xiqiao.organisation.models import Unit, UnitKind
+
+#: Key in the values of a row for some people. Other rows lack it, so that stored previews keep their fingerprints.
+INVITED = "is_invited"
+#: Label under which the preview shows the words of such a row.
+AUDIENCE = "参加范围"
+ALL_MEMBERS = OptionalAnswer(
+    AUDIENCE,
+    advice="有的行的“参加范围”只是一部分人。如果整列其实都是指全体党员，请点下面的按钮，不用逐项改。",
+    question="“参加范围”一列：",
+    answer="整列都是全体党员",
+)
+_EVERYBODY = re.compile(
+    r"(全镇|全街道|各村居|[本各全]?(基层)?党?(\(总\)|总)?支部|各(基层)?党组织|各单位|各?党小组(成员)?)*的?"
+    r"((全体|全部|所有|广大)?(党员(同志|群众)?)?|全体人员|全员|(全镇|全体)党员干部)"
+)
+
+
+def means_everybody(cell: str, unit: Unit) -> bool:
+    """Return whether a cell calls all members of the unit: each of its parts does, or one is just 全体党员.
+
+    Unknown words mean some people, since it is the smaller harm to ask for their names.
+    """
+    own_names = [unit.name, unit.short_name]
+    if unit.kind not in (UnitKind.TOWN, UnitKind.PARTY_OFFICE):
+        own_names += ["全村", "本村", "全社区", "本社区"]
+    text = re.sub(r"(?<=党员)\s+(?=\w)", "、", plain_signs(cell))  # other white space only wraps a long name
+    text = re.sub(r"\s|\((含|包括)[^()]*\)", "", text)
+    text = re.sub(r"各村[、和及/]?\(?各?(社区|居)\)?", "各村居", text)
+    text = re.sub("|".join(map(re.escape, own_names)), "本支部", text)
+    parts = re.split(r"(?:以及|[、,;./+及和与])(?![^(]*\))", text)
+    return "全体党员" in parts or all(map(_EVERYBODY.fullmatch, parts))
