@@ -45,6 +45,20 @@ def test_row_for_some_people_becomes_a_draft_that_cannot_be_published_yet():
     assert one(Event, title="冬训").audience is Audience.UNITS
 
 
+def test_publishing_asks_for_the_names_and_then_calls_only_those_people(visitor):
+    confirmed(plan_of_office(f"{ROW}书记"))
+    key = one(Event, title="述职会").id
+    db.session.commit()
+    lin, path = visitor("lin"), f"/calendar/events/{key}"
+    publication = next(form["action"] for form in lin.open(path).document.forms if "publi" in form["action"])
+    page = lin.fill_in(path, publication, status=422)
+    assert "还没有写明邀请谁" in page
+    lin.submit(page, f"{path}/edit", status=303, invitees="冯月好")
+    lin.fill_in(path, publication, status=303)
+    assert "受邀人员 1 人" in visitor("feng").open(path)
+    visitor("hebo").open(path, status=404)
+
+
 def test_list_of_names_that_is_too_long_to_read_calls_nobody():
     confirmed(plan_of_office(ROW + "何炳坤、" * 60))
     assert audience() is Audience.INVITED
