@@ -2,7 +2,11 @@
 
 from playwright.sync_api import expect
 
+from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import type_chinese
+from tests.meetings.helpers import started
+from tests.meetings.searching import written
+from xiqiao.core.db import db
 
 
 def test_search_waits_for_ime_composition_and_the_enter_key_opens_the_first_hit(walker):
@@ -38,3 +42,15 @@ def test_pressing_escape_then_enter_opens_the_full_search_page(walker):
     lin.page.keyboard.press("Escape")
     lin.page.keyboard.press("Enter")
     lin.arrives("搜索")
+
+
+def test_approximate_results_and_a_miss_fit_a_phone(walker, house):
+    with house.app.app_context():
+        written(started("东一"), "鱼塘的租金")
+        db.session.commit()
+    feng = walker("feng", size=PHONE).open("/find?words=鱼塘租金")
+    expect(feng.page.get_by_role("list", name="可能有关的会议")).to_contain_text("字词相近")
+    feng.step("approximate")
+    feng.open("/find?words=火星移民").step("miss")
+    feng.follow("查看使用说明")
+    feng.arrives("使用说明")

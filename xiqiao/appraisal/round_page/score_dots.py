@@ -34,7 +34,7 @@ def score_dots(scores: Sequence[Decimal], rules: RoundRules) -> ScoreDots | None
     def middle(score: Decimal) -> Decimal:
         column_start = least + (score - least) // step * step
         start = max([column_start, *(threshold for threshold in thresholds if threshold <= score)])
-        end = min([column_start + step, most, *(threshold for threshold in thresholds if threshold > score)])
+        end = min([column_start + step, Decimal(most), *(threshold for threshold in thresholds if threshold > score)])
         return (start + end) / 2
 
     def position(points: Decimal) -> float:
