@@ -32,6 +32,7 @@ def test_custom_points_can_be_entered_offline(walker, house):
         expect(card(gu, "乙").locator("[data-state]")).to_have_text("请填 0 到 10，最多两位小数；原来的评分还在")
         card(gu, "乙").locator("[data-other]").fill("８。２５")
         expect(card(gu, "乙").locator(":checked")).to_have_count(0)
+        expect(card(gu, "乙").locator(".clear-mark label")).to_be_visible()
         for title, name in (("甲", "不扣"), ("丙", "做到")):
             other(gu, title, "3")
             tap(gu, title, name)

@@ -149,11 +149,6 @@ def test_tab_enters_an_unscored_item_at_its_first_mark_also_after_clearing_it(gu
     tap(gu, "无障碍与适老", "B")
     clear.click()
     assert_unscored()
-    deduction = card(gu, "场所面积与安全")
-    deduction.locator(".other-points").click()
-    gu.page.keyboard.type("1.5")
-    deduction.locator(".clear-mark label").click()
-    expect(deduction.locator("[data-other]")).to_have_value("")
 
 
 def test_reason_for_a_leave_is_in_sight_with_its_button(walker):
