@@ -29,6 +29,7 @@ read_calendar          o    o   o    o  o   o   o     o  o     o   o   o    o  o
 read_event@known       o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
 read_event@draft       .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
 read_event@asked       .    o   o    .  .   .   .     .  .     .   o   .    .  o    .
+enter_held_lecture     .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 answer_lecture@asked   .    o   o    .  .   .   .     .  .     .   .   .    .  o    .
 answer_lecture@known   .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
 read_event@for-hebo    .    o   o    .  .   .   .     .  o     o   .   o    .  o    .

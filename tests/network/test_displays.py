@@ -2,11 +2,23 @@
 
 from io import BytesIO
 
+import pytest
+
+from tests.cast import member, unit
+from tests.days import ago
 from tests.files.samples import picture
-from tests.log import log_entries
-from tests.members.helpers import HEBO, VILLAGE
+from tests.log import log_entries, logged
+from tests.members.helpers import BRANCH, ELSEWHERE, HEBO, SHUGEN, VILLAGE
+from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
+from xiqiao.members.facts import FactKind
+from xiqiao.members.models import Member
+from xiqiao.members.register.affiliations import transfer_member
+from xiqiao.members.register.fact_actions import add_fact, new_fact
+from xiqiao.organisation.queries import villages
 
 PLEDGE = "每天早上扫一遍祠堂前的路。"
+BOARD = f"/pledges/boards/{BRANCH}"
 
 
 def test_pledge_is_shown_until_withdrawn_and_its_text_is_never_logged(visitor, in_db):
@@ -53,3 +65,76 @@ def test_search_finds_a_brand_by_its_name_until_it_is_removed(visitor):
     assert [card in wen.open(f"/find?words={query}") for query in queries] == [True, True, True, False, False]
     wen.fill_in(path, brand="")
     assert card not in wen.open("/find?words=红色示范小区")
+
+
+def test_branch_card_is_not_headed_as_a_village_brand(visitor):
+    feng = visitor("feng")
+    card = feng.open(feng.fill_in(f"/units/{BRANCH}/brand", brand="榕树议事").location)
+    assert 'print-only">党建品牌<' in card.html
+
+
+def test_brand_table_lists_every_village_and_no_branch(visitor, in_db):
+    wen = visitor("wen")
+    wen.fill_in(f"/units/{VILLAGE}/brand", brand="党群同心圆")
+    wen.fill_in(f"/units/{BRANCH}/brand", brand="榕树议事")
+    names = in_db(lambda: [village.short_name for village in db.session.scalars(villages())])
+    table = wen.open("/brands/table")
+    assert [name for name in names if name not in table] == []
+    assert (table.html.count("未登记"), "党群同心圆" in table, "榕树议事" in table) == (len(names) - 1, True, False)
+
+
+def test_clerk_enters_a_pledge_only_with_consent_at_every_save(visitor, in_db):
+    feng, path = visitor("feng"), f"/pledges/{SHUGEN}"
+    assert "请先征得本人同意" in feng.fill_in(path, status=422, pledge=PLEDGE)
+    assert PLEDGE not in feng.open(BOARD)
+    assert PLEDGE in feng.open(feng.fill_in(path, pledge=PLEDGE, is_agreed="y").location)
+    assert "请先征得本人同意" in feng.fill_in(path, status=422)
+    assert in_db(lambda: logged("member.pledge_entered")) == ["冯月好经本人同意，代写了 关树根 的三亮卡"]
+    assert "祠堂" not in in_db(lambda: "".join(entry.details for entry in log_entries()))
+
+
+@pytest.mark.parametrize(("login", "path"), [("feng", f"/pledges/{HEBO}"), ("hebo", "/pledges/own")])
+def test_form_opened_before_a_withdrawal_does_not_bring_the_card_back(visitor, login, path):
+    writer = visitor(login)
+    writer.fill_in(path, pledge=PLEDGE, is_agreed="y")
+    old_page = writer.open(path)
+    visitor("wen").fill_in(BOARD, f"/pledges/{HEBO}/withdrawal?board={BRANCH}")
+    refusal = writer.submit(old_page, path, status=409, is_agreed="y")
+    assert ("已经撤下" in refusal, "is_agreed" in refusal.form(path)["fields"]) == (True, False)
+    writer.submit(old_page, path, status=409, is_agreed="y", version=None)
+    assert PLEDGE not in writer.open(BOARD)
+
+
+def test_own_form_warns_of_posting_and_accepts_an_earlier_release_without_version(visitor):
+    hebo = visitor("hebo")
+    assert "打印张贴" in hebo.open("/pledges/own")
+    hebo.fill_in("/pledges/own", pledge=PLEDGE, version=None)
+    assert PLEDGE in hebo.open(BOARD)
+
+
+def test_board_is_whole_and_names_members_without_a_card_only_to_their_clerks(visitor, in_db):
+    with in_db:
+        model = member("罗耀祥")
+        columns = [column for column in Member.__table__.columns if not (column.unique or column.primary_key)]
+        values = {column.key: getattr(model, column.key) for column in columns}
+        db.session.add_all(Member(**values | {"pledge": f"承诺第{number}条"}) for number in range(55))
+        db.session.get_one(Member, ELSEWHERE).pledge = "别的支部的承诺"
+    boards = {login: visitor(login).open(BOARD) for login in ("feng", "jie", "hebo")}
+    assert [(board.html.count("承诺第"), "别的支部" in board) for board in boards.values()] == [(55, False)] * 3
+    assert ["关树根" in board for board in boards.values()] == [True, False, False]
+
+
+def test_card_follows_a_transfer_and_can_be_withdrawn_after_a_death(visitor, in_db):
+    office = visitor("zhou")
+    office.fill_in(f"/pledges/{SHUGEN}", pledge=PLEDGE, is_agreed="y")
+    with in_db:
+        transfer_member(member("关树根"), unit("西一"), since=ago(2), basis="介绍信", by=None, at=now())
+        new_board = f"/pledges/boards/{unit('西一').id}"
+    assert [PLEDGE in office.open(board) for board in (BOARD, new_board)] == [False, True]
+    visitor("feng").open(f"/pledges/{SHUGEN}", status=403)
+    with in_db:
+        shugen = member("关树根")
+        add_fact(shugen, new_fact(shugen, FactKind.DIED, today(), basis="讣告", by=None, at=now()), by=None, at=now())
+    assert "关树根" not in office.open(new_board)
+    office.fill_in(f"/members/{SHUGEN}", f"/pledges/{SHUGEN}/withdrawal")
+    assert in_db(lambda: member("关树根").pledge) == ""

@@ -171,8 +171,10 @@ class Person:
         """Return what a browser sends for this control, or None."""
         if control.tag == "textarea":
             return re.sub(r"\r?\n", "\r\n", re.sub(r"\A\r?\n", "", control.value))
-        if control.tag == "select" or control.checkable:
+        if control.tag == "select":
             return control.value
+        if control.checkable:  # lxml would give "on" for an empty value too
+            return control.get("value", "on") if control.checked else None
         if control.type in ("file", "submit"):
             return self.files.get(control)
         return control.value or ""

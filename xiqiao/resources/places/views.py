@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from flask import Blueprint, Response, url_for
+from flask import Blueprint, Response, request, url_for
 from sqlalchemy.orm import selectinload
 from wtforms import RadioField, SelectField
 
@@ -27,6 +27,8 @@ from xiqiao.resources.views import (
     offer_present_unit,
     serve_closing,
 )
+
+_KINDS = {kind.value: kind for kind in PlaceKind}
 
 
 class PlaceForm(ResourceForm):
@@ -107,12 +109,13 @@ def show(place_id: int) -> Response:
 @bp.route("/new", methods=["GET", "POST"])
 @bp.route("/<int:place_id>/edit", methods=["GET", "POST"])
 def edit(place_id: int | None = None) -> Response:
+    """Enter or change a place. `?kind=` chooses the kind of a new one."""
     if place_id is None:
         require("add_place")
         place = None
     else:
         place = editable_place(place_id)
-    form = PlaceForm.drawn(place)
+    form = PlaceForm.drawn(place, data={"kind": _KINDS.get(request.args.get("kind", ""))})
     offer_units(form.unit_id, lambda unit: bool(may("have_place", unit)))
     offer_present_unit(form.unit_id, place)
     if place is not None:
