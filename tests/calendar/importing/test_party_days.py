@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select, update
 
 from tests.batches import actions, confirmed, rolled_back
-from tests.calendar.helpers import events_of
+from tests.calendar.helpers import events_of, put_off
 from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, doubts, plan_of_clerk, plan_of_office
 from tests.cast import one
 from xiqiao.calendar.events.series import Series
@@ -90,3 +90,11 @@ def test_filled_draft_of_an_earlier_plan_is_not_called_untouched():
     confirmed(plan_of_clerk(text))
     batch = plan_of_clerk(text.replace("换届", "值班"))
     assert (actions(batch), doubts(batch)) == ([Action.SAME, Action.UPDATE], ["", STAY])
+
+
+@pytest.mark.both_engines
+def test_party_day_that_was_moved_into_the_next_month_keeps_the_row_of_its_own_month(repeat):
+    series = repeat(**FIRST_QUARTER)
+    put_off(events_of(series)[0], date(YEAR, 2, 2))
+    confirmed(plan_of_clerk(f"{HEAD}\n1月,迎新春\n2月,读书"))
+    assert contents(series.id) == ["迎新春", "读书", ""]
