@@ -10,7 +10,7 @@ from tests.calendar.helpers import events_of, put_off
 from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, doubts, plan_of_clerk, plan_of_office
 from tests.cast import one
 from xiqiao.calendar.events.series import Series
-from xiqiao.calendar.models import Event
+from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action
 
@@ -98,3 +98,11 @@ def test_party_day_that_was_moved_into_the_next_month_keeps_the_row_of_its_own_m
     put_off(events_of(series)[0], date(YEAR, 2, 2))
     confirmed(plan_of_clerk(f"{HEAD}\n1月,迎新春\n2月,读书"))
     assert contents(series.id) == ["迎新春", "读书", ""]
+
+
+def test_held_party_day_keeps_its_content_and_the_preview_says_so(repeat):
+    series = repeat(**FIRST_QUARTER)
+    events_of(series)[0].state = EventState.HELD
+    batch = confirmed(plan_of_clerk(f"{HEAD}\n1月20日,迎新春\n2月,读书"))
+    assert doubts(batch) == ["这次活动已经举行，这一行不导入。", ""]
+    assert contents(series.id) == ["", "读书", ""]
