@@ -76,6 +76,19 @@ def test_change_that_reaches_into_another_part_is_refused_with_the_way_out(parts
     assert len(months(first)) == len(set(months(first))) > 12
 
 
+def test_end_cannot_be_undone_once_a_later_change_has_taken_its_days(parts, change):
+    act = end_series(parts[0], FEBRUARY, "重排", by=account("zhou"), at=LATE, today=AUGUST)
+    run_jobs()
+    later = change(parts[0], NOVEMBER)
+    with pytest.raises(RuleBroken, match="2026年11月1日起已经另有安排"):
+        undo_act(act, by=account("zhou"), at=LATE)
+    db.session.rollback()
+    change(later, date(2026, 12, 1), until=date(2027, 1, 31))
+    undo_act(act, by=account("zhou"), at=LATE)
+    run_jobs()
+    assert len(months(later)) == len(set(months(later))) > 12
+
+
 def test_pages_tell_the_parts_apart_and_say_what_an_earlier_end_cancels(repeat, change, visitor):
     first = repeat(since=soon(1), on=today())
     later = change(first, soon(200))
