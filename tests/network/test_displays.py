@@ -15,6 +15,8 @@ from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member
 from xiqiao.members.register.affiliations import transfer_member
 from xiqiao.members.register.fact_actions import add_fact, new_fact
+from xiqiao.organisation.actions import create_unit
+from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.queries import villages
 
 PLEDGE = "每天早上扫一遍祠堂前的路。"
@@ -138,3 +140,17 @@ def test_card_follows_a_transfer_and_can_be_withdrawn_after_a_death(visitor, in_
     assert "关树根" not in office.open(new_board)
     office.fill_in(f"/members/{SHUGEN}", f"/pledges/{SHUGEN}/withdrawal")
     assert in_db(lambda: member("关树根").pledge) == ""
+
+
+def test_board_of_a_functional_branch_names_participants_only_to_readers_of_its_roll(visitor, in_db):
+    with in_db:
+        branch = create_unit(UnitKind.RESIDENTIAL_BRANCH, "新村支部", "新村", unit("樵东村"), is_functional=True)
+        shugen = member("关树根")
+        shugen.pledge = PLEDGE
+        fact = new_fact(shugen, FactKind.PARTICIPATION, today(), unit=branch, basis="报到", by=None, at=now())
+        add_fact(shugen, fact, by=None, at=now())
+        page, board = f"/units/{branch.id}", f"/pledges/boards/{branch.id}"
+    village_clerk, stranger = visitor("wen"), visitor("jie")
+    assert PLEDGE in village_clerk.open(board)
+    stranger.open(board, status=403)
+    assert [board in reader.open(page) for reader in (village_clerk, stranger)] == [True, False]

@@ -81,13 +81,14 @@ def test_import_asks_for_a_separate_name_instead_of_changing_a_kind(context):
         ("樵园党建主题园区", "红色示范小区"),
         ("樵园花园小区议事亭", "红色示范小区"),
         (STATION, "红色示范小区"),
+        (f"{STATION}（东门）", "红色示范小区"),
         (ESTATE, "党群服务站"),
         ("桥头饼家", "红色商圈"),
         ("锦绣苑", "党群服务站"),
         ("锦绣苑", "红色示范小区"),
     )
-    assert actions(batch) == [Action.CONFLICT] * 6 + [Action.NEW, Action.CONFLICT]
-    assert reasons(batch).count("请另写一个名称") == 7
+    assert actions(batch) == [Action.CONFLICT] * 7 + [Action.NEW, Action.CONFLICT]
+    assert reasons(batch).count("请另写一个名称") == 8
 
 
 def test_import_enters_titles_by_their_whole_label_and_can_be_undone(context):
