@@ -59,5 +59,9 @@ def test_imports_left_pending_by_an_old_release_can_be_opened_and_confirmed(visi
             (unit("东一").id, "2015年7月1日", "13900000002"),
         ]
         assert unit("东三").parent_id == unit("樵东村").id
-        starts = [local(one(Event, title=title).starts_at) for title in ("三月主题党日", "四月主题党日")]
-        assert [f"{start:%F %R}" for start in starts] == ["2027-03-12 09:00", "2027-04-12 09:00"]
+        assert f"{local(one(Event, title='四月主题党日').starts_at):%F %R}" == "2027-04-12 09:00"
+        # The row of a branch fills its party day of that month, and names the day that it did not take.
+        party_day = one(Event, content="三月主题党日")
+        assert (party_day.unit_id, str(party_day.day)) == (unit("东二").id, "2027-03-05")
+        (row,) = staged_rows(one(Batch, name="events.xlsx"))
+        assert "表里的日期“3月12日”" in row.changed["请核对"][1]
