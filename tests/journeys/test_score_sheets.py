@@ -66,7 +66,7 @@ class TestWithoutANetwork:
         gu.step("expired")
         begun(gu.enter("mai"))
         line(gu, "已保存")
-        expect(card(gu, "无障碍与适老").locator("input:checked")).to_have_value("")
+        expect(card(gu, "无障碍与适老").locator("input:checked")).to_have_count(0)
         assert (marks_of(house.app, "gu"), marks_of(house.app, "mai")) == ({}, {})
         gu.enter("gu").open("/sheets")
         line(gu, "已保存")

@@ -58,13 +58,15 @@ def scores(round_id):
 
 
 def test_pending_import_of_events_can_be_confirmed_after_the_upgrade(lin, in_db):
-    former_ids = in_db(lambda: db.session.scalars(select(Event.id)).all())
+    """Both rows are party days of branches that have one in that month, so they fill those."""
+    former_ids = in_db(lambda: set(db.session.scalars(select(Event.id))))
     confirm_list(lin, in_db, 4)
     with in_db:
-        events = db.session.scalars(select(Event).where(Event.id.not_in(former_ids)).order_by(Event.starts_at))
-        assert [(event.title, f"{local(event.starts_at):%F %R}", event.unit_id) for event in events] == [
-            ("植树主题党日", "2027-03-12 09:00", unit("东一").id),
-            ("四月主题党日", "2027-04-12 09:00", unit("东二").id),
+        assert set(db.session.scalars(select(Event.id))) == former_ids
+        events = db.session.scalars(select(Event).where(Event.content.endswith("主题党日")).order_by(Event.starts_at))
+        assert [(event.content, f"{local(event.starts_at):%F}", event.unit_id) for event in events] == [
+            ("植树主题党日", "2027-03-05", unit("东一").id),
+            ("四月主题党日", "2027-04-06", unit("东二").id),
         ]
 
 
