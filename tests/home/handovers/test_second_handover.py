@@ -1,13 +1,18 @@
 """A handover that meets an earlier handover, a loan, or roles that it does not cover."""
 
+from datetime import timedelta
+
 import pytest
 
 from tests.accounts.access import give, lend
 from tests.calendar.helpers import published
 from tests.cast import account
+from tests.days import soon, stop_clock
 from tests.home.handing_over import confirmed, elect, handed_over, roles_of, secretary, withdraw
+from xiqiao.core import clock
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.roles import Role
+from xiqiao.home.handovers.actions import carry_out_due
 
 CLERKS = ("feng", "mai", "hebo")
 
@@ -61,3 +66,17 @@ def test_earlier_of_two_handovers_can_be_withdrawn_only_after_the_later(context)
     withdraw(second)
     withdraw(first)
     assert [bool(roles_of(login)) for login in CLERKS] == [True, True, False]
+
+
+def test_swap_that_the_nightly_job_did_can_be_withdrawn(context, monkeypatch):
+    give("mai", Role.RECORDER, "东二")
+    before = roles_of("feng"), roles_of("mai")
+    first, second = handed_over("feng", "mai", soon(1)), handed_over("mai", "feng", soon(1))
+    stop_clock(monkeypatch, clock.now() + timedelta(days=1))
+    carry_out_due(clock.now())
+    assert (roles_of("mai"), roles_of("feng")) == before
+    with pytest.raises(RuleBroken, match="先撤回后面那一份"):
+        withdraw(first)
+    withdraw(second)
+    withdraw(first)
+    assert (roles_of("feng"), roles_of("mai")) == before
