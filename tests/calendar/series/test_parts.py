@@ -89,6 +89,21 @@ def test_end_cannot_be_undone_once_a_later_change_has_taken_its_days(parts, chan
     assert len(months(later)) == len(set(months(later))) > 12
 
 
+def test_change_takes_over_events_that_an_undone_end_brought_back_to_an_earlier_part(repeat, change):
+    first = repeat()
+    act = end_series(first, FEBRUARY, "停办", by=account("zhou"), at=LATE, today=AUGUST)
+    run_jobs()
+    later = change(first, NOVEMBER, until=date(2027, 1, 31))
+    undo_act(act, by=account("zhou"), at=LATE)
+    run_jobs()
+    before = months(first)
+    later = change(later, date(2026, 12, 1), until=date(2027, 3, 31))
+    assert months(first) == before
+    change(later, date(2027, 1, 1), 15)
+    assert months(first)[: len(before)] == before == sorted(set(before))
+    assert len(months(first)) == len(set(months(first)))
+
+
 def test_pages_tell_the_parts_apart_and_say_what_an_earlier_end_cancels(repeat, change, visitor):
     first = repeat(since=soon(1), on=today())
     later = change(first, soon(200))
