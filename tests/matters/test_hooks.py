@@ -1,7 +1,5 @@
 """What other features are told of matters: a unit that was merged hands on what is open, and keeps what it has done."""
 
-from datetime import timedelta
-
 import pytest
 
 from tests.cast import account, unit
@@ -67,12 +65,12 @@ def test_matter_reference_resolves_to_the_url_of_the_matter_page(app, person):
         assert MatterTargets().url(reported().reference, person("wen")) == "/matters/1"
 
 
-def test_direct_report_stays_hidden_from_the_village_that_its_branch_has_left():
-    matter, later = reported(is_direct=True, at="东一"), reported(is_direct=True, at="东一")
-    later.begun_on = today() + timedelta(days=1)
-    move_unit(unit("东一"), unit("樵西村"), since=today(), basis=BASIS, by=account("lin"))
+@pytest.mark.parametrize("days_ago", [0, 30], ids=["moved today", "move entered late"])
+def test_direct_report_stays_hidden_from_the_village_that_its_branch_has_left(days_ago):
+    matter, other = reported(is_direct=True, at="东一"), reported(is_direct=True, at="东二")
+    move_unit(unit("东一"), unit("樵西村"), since=ago(days_ago), basis=BASIS, by=account("lin"))
     db.session.commit()
     villages = {unit("樵东村"), unit("樵西村")}
     assert villages & set(units_to_hand_to(load(matter.id))) == set()
-    assert villages & set(units_to_hand_to(load(later.id))) == {unit("樵东村")}
+    assert villages & set(units_to_hand_to(load(other.id))) == {unit("樵西村")}
     assert "不能再交给" in refusal(accepted, load(matter.id), to=unit("樵东村"), by="lin")

@@ -54,7 +54,7 @@ def accept(
 def hand_over(matter: Matter, step: Step, to: Unit, text: str, edit: Edit) -> None:
     """Hand the matter over to another unit (交办). Raises VersionConflict, RuleBroken."""
     if matter.is_direct and any(reported.is_hidden_from(to) for reported in (matter, *joined_into(matter))):
-        raise RuleBroken("反映人要求直接交镇，不能再交给所在的村（社区）。", "to")
+        raise RuleBroken("反映人要求直接交镇，不能再交给现在或原来所在的村（社区）。", "to")
     finish_step(matter, step, text=text, sentence=f"交{to.short_name}办", edit=edit)
     matter.holder = to
     audit_log("matter.handed", by=edit.by, about=matter, to=to.short_name)
