@@ -8,7 +8,7 @@ from tests.accounts.access import give, lend
 from tests.calendar.helpers import published
 from tests.cast import account
 from tests.days import soon, stop_clock
-from tests.home.handing_over import confirmed, elect, handed_over, roles_of, secretary, withdraw
+from tests.home.handing_over import confirmed, elect, handed_over, roles_of, secretary, sent_for, withdraw
 from xiqiao.core import clock
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.roles import Role
@@ -80,3 +80,13 @@ def test_swap_that_the_nightly_job_did_can_be_withdrawn(context, monkeypatch):
     withdraw(second)
     withdraw(first)
     assert (roles_of("feng"), roles_of("mai")) == before
+
+
+def test_handover_that_was_sent_first_but_confirmed_last_counts_as_the_later(context, monkeypatch):
+    give("mai", Role.RECORDER, "东一")
+    later = sent_for("mai", "hebo")
+    earlier = handed_over("feng", "mai")
+    stop_clock(monkeypatch, clock.now() + timedelta(hours=1))
+    confirmed(f"/{later.id}")
+    with pytest.raises(RuleBroken, match="先撤回后面那一份"):
+        withdraw(earlier)
