@@ -32,7 +32,7 @@ def begin(clerk, text, kind):
 
 def press(clerk, *names):
     for name in names:
-        button = clerk.page.get_by_role("button", name=name).element_handle()
+        button = clerk.page.get_by_role("button", name=name).first.element_handle()
         button.click()
         button.wait_for_element_state("hidden")
 
