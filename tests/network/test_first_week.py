@@ -6,6 +6,7 @@ from datetime import date
 from sqlalchemy import delete, update
 
 from tests.cast import account, member, unit
+from tests.visitor import links_on
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -20,7 +21,16 @@ def test_setup_step_links_to_the_import_list_if_the_user_may_not_start_the_impor
     for login, path in ("lin", "/imports/posts/new"), ("axi", "/imports"):
         page = visitor(login).open("/first-week")
         assert re.search(rf'href="{path}"[^>]*>导入职务', page.html)
-    assert (page.html.count("/members/"), "郭美玲" in page) == (1, True), "she alone has no group"
+
+
+def test_setup_page_links_only_to_what_its_reader_may_open(visitor, in_db):
+    in_db(lambda: setattr(unit("东一"), "enabled_on", None))
+    for login, is_office in ("lin", True), ("zhou", True), ("axi", False):
+        reader = visitor(login)
+        page = reader.open("/first-week")
+        assert ("郭美玲" in page, "/first-week/enable" in page) == (is_office, is_office), "she alone has no group"
+        assert [link for link in {*links_on(page, "/")} if reader.client.get(link).status_code >= 400] == [], login
+    assert "请党建办办理" in page
 
 
 def test_start_date_of_duties_is_set_for_all_units_that_lack_one(visitor, in_db):
