@@ -1,6 +1,6 @@
 """Rows of the lists on the dashboard."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -11,7 +11,8 @@ from xiqiao.calendar.models import EventState, NoticeKind
 from xiqiao.calendar.reminders.queries import Notice
 from xiqiao.core.clock import now
 from xiqiao.core.desk import meeting_todo
-from xiqiao.home.desk_rows import change_row, event_row, next_event_text, split_todos
+from xiqiao.core.display.formatting import moment
+from xiqiao.home.desk_rows import change_row, event_row, next_change_text, next_event_text, split_todos
 
 ITEMS = {"d": {"due": date(2027, 1, 5)}, "f": {"is_first": True}, "-": {}}
 
@@ -82,3 +83,10 @@ def test_next_event_is_named_with_its_day_unless_that_is_open(event):
     assert next_event_text([]) == ""
     assert next_event_text([line]) == f"下一次活动：{short_day(event.day)} {line.start_text()}，党日"
     assert next_event_text([line_of(event, has_open_day=True)]) == f"下一次活动：{line.start_text()}，党日"
+
+
+def test_next_event_calls_its_old_time_the_planned_one(event):
+    notice = Notice(NoticeKind.CHANGED, "已改期", event, "地点改了", now())
+    assert next_change_text(notice) == "地点改了"
+    event.state, event.told_starts_at, event.reason = EventState.MOVED, event.starts_at - timedelta(days=2), "下雨"
+    assert next_change_text(notice) == f"原定{moment(event.told_starts_at)}，下雨"

@@ -70,7 +70,7 @@ def open_page_of_account(office, name):
 def reset_forgotten_password(town):
     office = town.signed_in("dangjian")
     open_page_of_account(office, SECRETARY)
-    office.click("更多操作", "打印激活条")
+    office.click("更多操作", "打印激活条（重设密码）")
     secretary = town.activate(read_slip(town, office, SECRETARY))
     secretary.click("更多", "我的账号")
     assert "由党建办制发，已使用" in secretary.text

@@ -7,9 +7,12 @@ from flask import url_for
 
 from xiqiao.calendar.agenda.lines import AgendaLine, Circle
 from xiqiao.calendar.days.texts import short_day, time_text
+from xiqiao.calendar.events.announced_changes import day_before_last_move
 from xiqiao.calendar.models import EventState, NoticeKind
 from xiqiao.calendar.reminders.queries import Notice
+from xiqiao.core.clock import local
 from xiqiao.core.desk import TodoItem
+from xiqiao.core.display.formatting import brief_day, moment
 from xiqiao.core.http.features import is_on
 
 #: Items without a deadline are folded away only if at least this many others stay in view.
@@ -80,6 +83,18 @@ def change_row(notice: Notice) -> ChangeRow:
     if notice.has_new_place or notice.is_restored:
         return ChangeRow(notice, notice.detail, "warn")
     return ChangeRow(notice, f"改到{short_day(event.day)} {time_text(event)}", "warn")
+
+
+def next_change_text(notice: Notice) -> str:
+    """Describe the change of the next event. Its panel has the present time, so the old one is 原定, as on the card."""
+    event = notice.event
+    if notice.is_restored or event.state is not EventState.MOVED or not event.told_starts_at:
+        return notice.detail
+    parts = [f"原定{moment(event.told_starts_at)}"]
+    left_day = day_before_last_move(event)
+    if left_day and left_day != local(event.told_starts_at).date():
+        parts.append(f"曾改到{brief_day(left_day)}")
+    return "，".join(filter(None, (*parts, event.reason)))
 
 
 def split_todos(items: Sequence[TodoItem]) -> tuple[Sequence[TodoItem], Sequence[TodoItem]]:
