@@ -8,7 +8,8 @@ from flask import Blueprint, Response, abort, url_for
 from xiqiao.core.authority import Person, require
 from xiqiao.core.pages import render_page
 from xiqiao.core.search.registry import HITS_READ, Hit, finds
-from xiqiao.home.manuals.library import manuals
+from xiqiao.home.manuals.library import QUESTIONS, manuals
+from xiqiao.home.manuals.switches import features_off, manuals_without
 
 bp = Blueprint("manual", __name__, url_prefix="/help")
 
@@ -22,7 +23,7 @@ def index() -> Response:
 @bp.get("/<name>")
 def show(name: str) -> Response:
     require("read_manuals")
-    return render_page("home/manuals/manual.html", manual=manuals().get(name) or abort(404))
+    return render_page("home/manuals/manual.html", manual=manuals_without(features_off()).get(name) or abort(404))
 
 
 @finds("页面", "read_manuals")
@@ -37,6 +38,6 @@ def _hits(words: Sequence[str]) -> Iterator[Hit]:
         if not other_words:
             yield Hit(manual.title, url_for("manual.show", name=manual.name))
             continue
-        for section in manual.sections:
+        for section in manual.sections if manual.name != QUESTIONS else ():  # its rows are found as answers
             if all(word in section.title.lower() for word in other_words):
                 yield Hit(section.title, url_for("manual.show", name=manual.name, _anchor=section.anchor), manual.title)
