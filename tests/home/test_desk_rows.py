@@ -89,4 +89,5 @@ def test_next_event_calls_its_old_time_the_planned_one(event):
     notice = Notice(NoticeKind.CHANGED, "已改期", event, "地点改了", now())
     assert next_change_text(notice) == "地点改了"
     event.state, event.told_starts_at, event.reason = EventState.MOVED, event.starts_at - timedelta(days=2), "下雨"
+    event.told_ends_at = event.ends_at - timedelta(days=2)
     assert next_change_text(notice) == f"原定{moment(event.told_starts_at)}，下雨"
