@@ -16,7 +16,7 @@ from xiqiao.imports.importers import importers
 #: Columns that people fill, but that need code of their own: a default, a lookup, or a rule between several fields.
 CONVERTED = """
     title theme_id unit_id audience capacity place_id place_words route_id lecturer_id
-    starts_at ends_at is_whole_day day_part reply_until artworks_until guest
+    starts_at ends_at is_whole_day day_part reply_until artworks_until guest own_topic destination
 """
 #: Columns that only actions write.
 MANAGED = """
