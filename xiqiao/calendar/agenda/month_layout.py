@@ -106,4 +106,4 @@ def _height(cell: DayCell, line_length: int) -> float:
 
 def _title(line: AgendaLine) -> str:
     """Return the title of a line as it is printed: 每月5日主题党日，302 个单位."""
-    return f"{line.title}，{line.units_text}" if line.count > 1 else line.title
+    return f"{line.title}，{line.units_text}" if line.count > 1 else line.full_title

@@ -19,6 +19,7 @@ from xiqiao.calendar.announcements.texts import (
 from xiqiao.calendar.days.texts import month_day, period_text, time_text, weekday
 from xiqiao.calendar.events.announced_changes import recent_corrections
 from xiqiao.calendar.events.texts import make_up_day_note
+from xiqiao.calendar.events.topics import topics_text
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.replies.chain import CHAIN_PROMPT
 from xiqiao.core.clock import now
@@ -47,7 +48,7 @@ def notice_picture(event: Event, url: str, *, with_chain: bool | None = None) ->
         "owner": holders_text(event),
         "corner": f"{event.day.year}年 {heading}",
         "title": mark + event.title,
-        "topic": facts.pop(topic_label(event), ""),
+        "topic": topics_text(facts.pop(topic_label(event), ""), facts.pop("本次主题", ""), beside=event.title),
         "day": period_text(event.day, event.last_day) if is_open else month_day(event.day),
         "weekday": "" if is_open else weekday(event.day),
         "hours": "日子待定" if is_open else time_text(event) + make_up_day_note(event),

@@ -1,0 +1,69 @@
+"""本次主题: where it is shown, and what keeps or drops it."""
+
+import pytest
+
+from tests.calendar.helpers import card_path, events_of, loaded, publish_topic, published, put_off
+from tests.cast import person, unit
+from tests.days import soon
+from xiqiao.calendar.announcements.texts import event_text
+from xiqiao.calendar.bulk.month_copying import copy_month
+from xiqiao.calendar.events.topics import title_with_topics
+from xiqiao.calendar.feeds.events import as_card_event, as_feed_event
+from xiqiao.core.clock import now
+from xiqiao.core.dates import ONE_DAY, later
+from xiqiao.core.db import db
+
+
+@pytest.mark.parametrize(
+    ("texts", "line"),
+    [
+        (("党日", "", ""), "党日"),
+        (("党日", "学雷锋", "春耕"), "党日：学雷锋；春耕"),
+        (("春耕", "学雷锋", "春耕"), "春耕：学雷锋"),
+        (("党日", "学雷锋 暖邻里", "学雷锋，暖邻里"), "党日：学雷锋 暖邻里"),
+        (("党日", "学雷锋", "学雷锋 暖邻里"), "党日：学雷锋 暖邻里"),
+    ],
+)
+def test_line_says_no_theme_twice(texts, line):
+    assert title_with_topics(*texts) == line
+
+
+def test_typed_theme_reaches_the_branch_and_stays_out_of_the_towns_pages(visitor, repeat):
+    event = events_of(repeat("西樵镇", units=["东一", "东二"], since=soon(45), until=soon(100), on=soon(0)), "东一")[0]
+    publish_topic(event.day, "学雷锋")
+    sequence, clerk = as_feed_event(loaded(event.id)).sequence, visitor("feng")
+    clerk.fill_in(f"/calendar/events/{event.id}/edit", own_topic="春耕<b>")
+    event = loaded(event.id)
+    assert "月主题：学雷锋\n本次主题：春耕<b>\n" in event_text(event)
+    for entry in (as_feed_event(event), as_card_event(event)):
+        assert (entry.description.count("春耕"), entry.sequence > sequence) == (1, True)
+    assert "学雷锋；春耕<b>" in visitor().open(card_path()).words
+    month = f"/calendar/month/{event.day.year}/{event.day.month}"
+    for state in ("in a line with 东二", "moved to a line of its own"):
+        for path in (month, f"{month}/text", f"/calendar/year/{event.day.year}"):
+            pages = [clerk.open(f"{path}?scope={scope}") for scope in ("mine", "branch", "town")]
+            assert ["春耕" in page.html for page in pages] == [True, True, False], (path, state)
+        put_off(loaded(event.id), event.day + ONE_DAY)
+        db.session.commit()
+
+
+def test_theme_survives_a_change_of_its_series(visitor, repeat):
+    series, clerk = repeat(since=soon(10), until=soon(100), on=soon(0)), visitor("feng")
+    key, path = events_of(series)[1].id, f"/calendar/series/{series.id}/change"
+    clerk.fill_in(f"/calendar/events/{key}/edit", own_topic="春耕")
+    clerk.submit(clerk.fill_in(path, status=200, title="支部党日", on_day=16, reason="改期"), path, status=303)
+    assert (loaded(key).title, loaded(key).own_topic) == ("支部党日", "春耕")
+
+
+def test_title_that_is_the_theme_follows_it_and_a_copied_month_drops_both(visitor):
+    event = published("东一", soon(200), title="学雷锋", own_topic="学雷锋")
+    visitor("feng").fill_in(f"/calendar/events/{event.id}/edit", own_topic="春耕")
+    assert loaded(event.id).title == "春耕"
+    first = event.day.replace(day=1)
+    (copy,) = copy_month(unit("东一"), first, later(first, months=1), by=person("feng"), at=now())
+    assert (copy.title, copy.own_topic) == ("主题党日", "")
+
+
+def test_printed_year_names_the_theme_of_a_row(visitor):
+    event = published("西樵镇", soon(800), title="义诊")
+    assert f"【{event.theme.name}】</span><b>义诊" in visitor("zhou").open(f"/calendar/year/{event.day.year}").html
