@@ -45,7 +45,7 @@ def test_imported_row_with_only_a_month_adds_its_text_to_the_event_of_a_series(r
     keys = [repeat(**months).id, repeat(**months, title="支委会", kinds=("committee_meeting",)).id]
 
     def contents():
-        return [event.content for key in keys for event in events_of(one(Series, id=key))]
+        return [event.own_topic or event.content for key in keys for event in events_of(one(Series, id=key))]
 
     batch = confirmed(plan_of_clerk(MATRIX))
     assert contents() == ["迎新春 送温暖", "开好局 起好步", "1.政治学习\n2.研究1月工作", "1.政治学习\n2.研究2月工作"]

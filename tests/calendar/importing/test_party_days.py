@@ -21,14 +21,14 @@ pytestmark = pytest.mark.usefixtures("context")
 
 
 def contents(series_id):
-    return [event.content for event in events_of(one(Series, id=series_id))]
+    return [f"{event.own_topic}|{event.content}".removesuffix("|") for event in events_of(one(Series, id=series_id))]
 
 
 def test_dated_plan_fills_each_month_once_and_can_be_withdrawn(repeat):
     key = repeat(**FIRST_QUARTER).id
     text = f"{HEAD},负责人\n1月20日,迎新春,黎广源\n2月20日,书记讲党课,\n3月20日,组织生活会,"
     batch = confirmed(plan_of_clerk(text))
-    assert contents(key) == ["迎新春\n联系人：黎广源", "书记讲党课", "组织生活会"]
+    assert contents(key) == ["迎新春|联系人：黎广源", "书记讲党课", "组织生活会"]
     assert db.session.scalar(select(Event).where(Event.batch_id == batch.id)) is None
     assert actions(plan_of_clerk(text)) == [Action.SAME] * 3
     rolled_back(batch)
@@ -77,12 +77,12 @@ def test_second_party_day_is_flagged_for_every_unit_whose_members_have_one(repea
         assert ["另有主题党日" in doubt for doubt in doubts(batch)] == are_flagged, rows
 
 
-def test_later_plan_adds_to_the_words_of_a_month_and_says_that_they_stay(repeat):
+def test_later_plan_replaces_the_theme_and_says_that_the_content_stays(repeat):
     key = repeat(**FIRST_QUARTER).id
     assert doubts(confirmed(plan_of_clerk(f"{HEAD},内容\n3月,捡垃圾,交党费"))) == [""]
     assert doubts(plan_of_clerk(f"{HEAD}\n3月,捡垃圾")) == [STAY]
     assert doubts(confirmed(plan_of_clerk(f"{HEAD}\n3月,植树"))) == [STAY]
-    assert contents(key) == ["", "", "捡垃圾\n交党费\n植树"]
+    assert contents(key) == ["", "", "植树|交党费"]
 
 
 def test_filled_draft_of_an_earlier_plan_is_not_called_untouched():

@@ -31,7 +31,8 @@ def test_theme_column_is_read_in_any_position(repeat):
 def test_content_that_lists_meetings_stays_whole_beside_a_theme(repeat):
     series = repeat(**FIRST_QUARTER)
     confirmed(plan_of_clerk(f"{YEAR}年主题党日安排\n日期,主要内容,主题\n1月20日,集中学习、志愿服务,永葆初心"))
-    assert events_of(series)[0].content == "永葆初心\n集中学习\n志愿服务"
+    event = events_of(series)[0]
+    assert (event.own_topic, event.content) == ("永葆初心", "集中学习\n志愿服务")
 
 
 def test_one_choice_makes_an_unknown_column_the_theme(repeat):
@@ -68,7 +69,11 @@ def test_category_that_a_guide_cannot_hold_is_named(repeat):
 def test_header_of_the_theme_tells_that_the_rows_are_party_days(repeat):
     series = repeat(**FIRST_QUARTER)
     confirmed(plan_of_clerk(f"{YEAR}年活动计划\n日期,党日主题,规定动作\n1月20日,书记讲党课,交党费"))
-    assert [event.content for event in events_of(series)] == ["书记讲党课\n交党费", "", ""]
+    assert [(event.own_topic, event.content) for event in events_of(series)] == [
+        ("书记讲党课", "交党费"),
+        ("", ""),
+        ("", ""),
+    ]
 
 
 def test_question_about_a_guide_names_what_differs(repeat):

@@ -20,6 +20,8 @@ _EVERYBODY = re.compile(
     r"(全镇|全街道|各村居|[本各全]?(基层)?党?(\(总\)|总)?支部|各(基层)?党组织|各单位|各?党小组(成员)?)*的?"
     r"((全体|全部|所有|广大)?(党员(同志|群众)?)?|全体人员|全员|(全镇|全体)党员干部)"
 )
+#: Cell that only repeats the 参加人员 of a notice.
+JUST_MEMBERS = re.compile(r"(本?党?支部)?全体党员([、，,及和(（]+(含|包括)?预备党员[)）]?)?")
 
 
 def means_everybody(cell: str, unit: Unit) -> bool:

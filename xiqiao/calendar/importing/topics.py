@@ -15,6 +15,8 @@ from xiqiao.imports.tables.rows import Row
 TOPIC = "topic"
 PARTY_DAY_TOPIC = "party_day_topic"
 CONTENT_AS_TITLE = "content_as_title"
+#: Key of 本次主题 in a row's values and trace. Rows without a theme, and those of earlier releases, lack it.
+OWN_TOPIC = "own_topic"
 
 
 class TitleColumn(Column):
