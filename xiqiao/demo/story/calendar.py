@@ -35,6 +35,7 @@ COMMITTEE_MEETING = "支委会"
 QUARTERLY_MEETING = "党员大会和党课"
 #: Number of months after this one that have a 月度指引.
 GUIDES_AHEAD = 5
+_OWN_TOPICS = ("听老党员讲村史", "清河涌 护桑基", "邻里互助日")
 
 
 def make_calendar(people: dict[str, Account], at: datetime) -> None:
@@ -102,10 +103,12 @@ def publish_guides(maker: CalendarMaker) -> None:
 
 
 def prepare_party_day(maker: CalendarMaker) -> None:
-    """Give the next party days a few replies, and the last one of 东一 a photograph. Move a later activity."""
+    """Give the next party days themes and replies, and the last one of 东一 a photograph. Move a later activity."""
     clerk = maker.people["feng"]
     party_days = events_of(maker.unit("东一"), PARTY_DAY)
     coming = next(event for event in party_days if event.day > maker.today)
+    for event, topic in zip(party_days[party_days.index(coming) :], _OWN_TOPICS, strict=False):
+        event.own_topic = topic
     last = party_days[party_days.index(coming) - 1]
     add_photographs(last, [Received("榕树下.jpg", inspect(picture("pond"), "榕树下"))], by=clerk, at=maker.at)
     reply(coming, maker.member("罗耀祥"), Answer.ATTEND, reason="", by=None, by_name="罗耀祥", at=maker.at)
@@ -144,7 +147,8 @@ def plan_town_events(maker: CalendarMaker) -> None:
     """Publish the activities that are open to all: a walk with a waiting list, and two series."""
     town = [maker.unit("西樵镇")]
     since = first_recorded_day(maker.today)
-    route = db.session.scalar(select(Route).order_by(Route.id))
+    route = db.session.scalars(select(Route).order_by(Route.id).limit(1)).one()
+    route.is_on_cards = True
     walk = maker.publish("环西樵山红色研学", working_day(maker.today + timedelta(days=30)), route=route, capacity=3)
     for name in ("李丽华", "潘秀珍", "郭美玲", "罗耀祥"):
         sign_up(walk, maker.member(name), by=None, by_name=name, at=maker.at)
@@ -157,3 +161,5 @@ def plan_town_events(maker: CalendarMaker) -> None:
         place=db.session.scalar(select(Place).where(Place.kind == PlaceKind.PARTY_SCHOOL)),
     )
     maker.repeat(lecture, RepeatRule(Repeat.QUARTERLY, day=18, month=2), since, town)
+    for event in events_of(town[0], lecture.title):
+        event.destination = "村（社区）"
