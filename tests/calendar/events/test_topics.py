@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.calendar.helpers import card_path, events_of, loaded, publish_topic, published, put_off
+from tests.calendar.helpers import card_path, edit, events_of, loaded, publish_topic, published, put_off
 from tests.cast import person, unit
 from tests.days import soon
 from xiqiao.calendar.announcements.texts import event_text
@@ -12,6 +12,8 @@ from xiqiao.calendar.feeds.events import as_card_event, as_feed_event
 from xiqiao.core.clock import now
 from xiqiao.core.dates import ONE_DAY, later
 from xiqiao.core.db import db
+from xiqiao.meetings.yearbook.content import Yearbook
+from xiqiao.meetings.yearbook.papers import lists_of
 
 
 @pytest.mark.parametrize(
@@ -37,7 +39,7 @@ def test_typed_theme_reaches_the_branch_and_stays_out_of_the_towns_pages(visitor
     assert "月主题：学雷锋\n本次主题：春耕<b>\n" in event_text(event)
     for entry in (as_feed_event(event), as_card_event(event)):
         assert (entry.description.count("春耕"), entry.sequence > sequence) == (1, True)
-    assert "学雷锋；春耕<b>" in visitor().open(card_path()).words
+    assert "学雷锋；春耕&lt;b&gt;" in visitor().open(card_path())
     month = f"/calendar/month/{event.day.year}/{event.day.month}"
     for state in ("in a line with 东二", "moved to a line of its own"):
         for path in (month, f"{month}/text", f"/calendar/year/{event.day.year}"):
@@ -45,6 +47,14 @@ def test_typed_theme_reaches_the_branch_and_stays_out_of_the_towns_pages(visitor
             assert ["春耕" in page.html for page in pages] == [True, True, False], (path, state)
         put_off(loaded(event.id), event.day + ONE_DAY)
         db.session.commit()
+
+
+def test_yearbook_of_a_guest_has_the_hosts_theme_beside_the_towns(context):
+    day = soon(800)
+    edit(published("东一", day, own_topic="春耕"), co_holders=[unit("东二")])
+    publish_topic(day, "学雷锋")
+    books = [str(lists_of(Yearbook(unit(name), day.year, day))) for name in ("东一", "东二", "西一")]
+    assert ["学雷锋；春耕" in book for book in books] == [True, True, False]
 
 
 def test_theme_survives_a_change_of_its_series(visitor, repeat):
