@@ -43,7 +43,8 @@ def start(folder: Path) -> str:
     if account := owner():
         folder.parent.chmod(0o711)
         shutil.chown(folder, account, account)
-    call("initdb", folder, "--username=postgres", "--auth=trust", "--encoding=UTF8", "--locale=C", "--no-sync")
+    # As on a server that was set up without a locale, only our own databases are in UTF8.
+    call("initdb", folder, "--username=postgres", "--auth=trust", "--encoding=SQL_ASCII", "--locale=C", "--no-sync")
     options = " ".join(f"-c {option}" for option in (*OPTIONS, f"unix_socket_directories={folder}"))
     call("pg_ctl", folder, "start", "--wait", f"--log={folder / 'log'}", f"--options={options}")
     url = URL.create("postgresql", "postgres", database="postgres", query={"host": str(folder)})
