@@ -19,6 +19,7 @@ DECIDING_KINDS = {
     Track.VILLAGE: (UnitKind.VILLAGE, UnitKind.COMMUNITY),
     Track.COOPERATIVE: (UnitKind.COOPERATIVE_BRANCH,),
 }
+WRONG_KIND_ADVICE = "经济社的支部录成了小区党支部的，请党建办在它的页面点“变更”，改“类别”。"
 NO_UNITS = "还没有录入单位，暂时不能登记。"
 
 

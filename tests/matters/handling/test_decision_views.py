@@ -80,3 +80,12 @@ def test_error_about_uncounted_votes_names_only_fields_of_the_form(visitor):
 def test_review_of_a_cooperatives_decision_is_no_meeting_of_a_branch_committee(context):
     review = form_papers(begun(Track.COOPERATIVE, at="东一", listed_as=""))[1]
     assert "党组织委员会会议" in str(review)
+
+
+def test_branch_of_the_wrong_kind_can_decide_after_the_office_corrects_it(visitor, in_db):
+    path, feng, lin = in_db(lambda: f"/units/{unit('东一').id}/edit"), visitor("feng"), visitor("lin")
+    lin.fill_in(path, kind="residential_branch")
+    for page in ("/matters/decisions", "/matters/new/cooperative"):
+        assert "点“变更”，改“类别”" in feng.client.get(page).text
+    lin.fill_in(path, kind="cooperative_branch")
+    assert "登记经济社重要事项" in feng.open("/matters/decisions")
