@@ -46,8 +46,8 @@ def test_on_time_figure_is_the_share_of_due_reports_answered_by_their_deadline()
     figures = answered_in_time([village, branch, other], ago(30), soon(30))
     assert {key: figure[:2] for key, figure in figures.items()} == {village.id: (1, 3), branch.id: (1, 3)}
     assert figures[village.id].evidence[1:] == (
-        f"{late.code}：期限{day(ago(1))}，{day(today())}答复",
-        f"{late.year}-3：期限{day(ago(2))}，还没有答复",
+        f"{late.code}：期限{day(ago(1))}，{day(today())}答复（樵东村承办）",
+        f"{late.year}-3：期限{day(ago(2))}，还没有答复（樵东村承办）",
     )
     assert not answered_in_time([village], soon(40), soon(50))
     before = answered_in_time([village], ago(30), ago(1))
@@ -113,7 +113,9 @@ def test_evidence_for_the_on_time_rate_shows_the_last_late_step_of_each_report()
     dropped(days_later(accepted(days_later(reported(), 20)), 20))
     joined(taken(20), taken())
     evidence = answered_in_time([unit("樵东村")], ago(60), soon(30))[3].evidence
-    assert [line.split(day(today()))[-1] for line in evidence] == ["受理", "不再办理", "合并办理"]
+    assert [line.split(day(today()))[-1] for line in evidence] == [
+        f"{name}（樵东村承办）" for name in ("受理", "不再办理", "合并办理")
+    ]
 
 
 def test_the_decision_of_a_cooperative_counts_for_its_village():

@@ -87,6 +87,9 @@ def _judge_report(matter: Matter, steps: Sequence[Step], since: date, until: dat
         return None
     step, due_on, ended_on = (missed_deadlines or deadlines)[-1]
     outcome = f"{day(ended_on)}{ENDING_LABELS[step.entry]}" if step.done_on else "还没有答复"
+    holder_id = step.unit_id if step.done_on else matter.holder_id
+    if missed_deadlines and holder_id:
+        outcome += f"（{db.session.get_one(Unit, holder_id).short_name}承办）"
     return CountedMatter(matter, is_good=not missed_deadlines, reason=f"期限{day(due_on)}，{outcome}")
 
 
