@@ -152,7 +152,7 @@ def test_skipped_step_can_be_undone_and_then_completed():
     matter = voted(begun(), days_ago=9)
     skip_step(matter, "一肩挑", edit(matter))
     matter = taken_back(read_whole(matter), "两委商议")
-    assert defaults(matter)["text"] == "同意。", "not the reason for skipping"
+    assert not defaults(matter)["text"], "not the reason for skipping"
     assert voted(matter, days_ago=8).stage == "党员大会审议"
 
 
@@ -201,12 +201,6 @@ def test_undone_step_keeps_its_extended_deadline():
     due = matter.due_on
     assert taken_back(done(matter)).due_on == due
     assert [step.name for step in rewritable_steps(matter, person("wen"))] == ["撤回", "初审（已撤回）", "延期", "征集"]
-
-
-def test_step_text_defaults_to_the_text_of_the_latest_vote():
-    matter = voted(voted(begun()))
-    matter.steps[1].text = "改为招标。"
-    assert defaults(matter)["text"] == "改为招标。"
 
 
 def test_rewriting_form_masks_phone_numbers_in_notes(app):

@@ -5,13 +5,14 @@ import re
 from xiqiao.matters.handling.papers import notice_text
 from xiqiao.matters.models import Matter, MatterState, Step
 from xiqiao.matters.steps import is_vote, last_round, notice_after, taken_back_name
+from xiqiao.matters.workflow.resolutions import resolution_warning
 from xiqiao.matters.workflow.vote_records import comparable_name, tally_text
 
 _VOTES_IN_FAVOUR = re.compile(r"赞成\s*(\d+)\s*票")
 
 
 def notice_warning(matter: Matter) -> str:
-    """Return a warning if a posted notice may still state a vote that was taken back; else ""."""
+    """Return a warning if a notice may state an outdated 决议, or a vote that was taken back; else ""."""
     if matter.state is MatterState.DROPPED:
         return ""
     names = {step.name for step in matter.steps}
@@ -24,9 +25,9 @@ def notice_warning(matter: Matter) -> str:
             change = f"更正过，现在是{tally_text(vote) or vote.sentence}" if vote.is_carried_out else "已经撤回"
             return (
                 f"“{vote.name}”的表决{change}。已经贴出的“{notice.name}”不会跟着改，请核对；"
-                f"不一致的，点“撤回一步”撤回“{notice.name}”，改好内容重新贴出。"
+                f"不一致的，点“撤回一步”撤回“{notice.name}”，改好内容重新贴出。{resolution_warning(matter)}"
             )
-    return ""
+    return resolution_warning(matter)
 
 
 def _may_be_outdated(matter: Matter, notice: Step, vote: Step) -> bool:
