@@ -8,7 +8,7 @@ from tests.actions import confirm
 from tests.cast import one
 from tests.days import ago
 from tests.matters.deciding import ALL_FOR, meeting_held
-from tests.matters.telling import begun, edit, load, step_url, taken_back
+from tests.matters.telling import begun, edit, load, posted, step_url, taken_back
 from tests.meetings.helpers import loaded
 from xiqiao.core.clock import now
 from xiqiao.matters.handling.notice_warnings import notice_warning
@@ -118,6 +118,18 @@ def test_resolution_that_the_clerk_removed_stays_out(visitor, in_db):
         assert (notice(load(key)), notice_warning(load(key))) == ([CUT], "")
         taken_back(load(key))
     assert proposal(wen, in_db, key) == ""
+
+
+@pytest.mark.parametrize(
+    ("text", "is_corrected", "is_kept"), [("定为25万", False, True), ("定为25万", True, False), ("40万", False, False)]
+)
+def test_notice_that_was_taken_back_is_proposed_again_unless_outdated(visitor, in_db, text, is_corrected, is_kept):
+    with in_db:
+        key = posted(decided(begun(), "", "25万", "", ""), text).id
+        if is_corrected:
+            decided(taken_back(load(key), "两委商议"), "")
+        new_text = notice_text(taken_back(load(key), "决议公开"))
+    assert proposal(visitor("wen"), in_db, key) == (text if is_kept else new_text)
 
 
 def test_closed_resolution_is_not_proposed(visitor, in_db):
