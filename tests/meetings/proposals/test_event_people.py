@@ -1,5 +1,7 @@
 """A record takes over what its event knows."""
 
+from types import SimpleNamespace
+
 from sqlalchemy import delete, select
 
 from tests.actions import start_record
@@ -14,6 +16,7 @@ from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.proposals import subjects
 from xiqiao.meetings.records.creation import outline_of
 from xiqiao.meetings.records.snapshot import snapshot_of
 from xiqiao.resources.models import Lecturer
@@ -65,3 +68,9 @@ def test_record_begun_from_a_decision_has_the_hour_and_arrivals_of_its_event(vis
         with in_db:
             content = snapshot_of(loaded(one(Meeting, day=on).id))
         assert (content["starts_at"][11:16], content["figures"]["present"]) == (hour, present)
+
+
+def test_party_day_that_is_also_a_members_meeting_is_offered_the_theme_of_the_month(visitor, in_db, monkeypatch):
+    monkeypatch.setattr(subjects, "local_facts_of", lambda _: SimpleNamespace(topic="学党章"))
+    path = in_db(lambda: editor_of(published(day=ago(1), kinds=("party_day", "members_meeting")), "集中学习。"))
+    assert 'value="学党章"' in visitor("feng").open(path)
