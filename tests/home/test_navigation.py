@@ -61,7 +61,7 @@ def test_more_page_shows_a_member_their_own_details_and_the_large_font_switch(vi
     member = visitor("hebo")
     page = member.open("/more")
     assert re.fullmatch(
-        r"何炳坤 \S+东一\S+ 党龄 5\d 年 大字 已关闭 个人卡 反映一件事 查看答复 我的支部 东一 "
+        r"何炳坤 \S+东一\S+ 党龄 5\d 年 大字 已关闭 个人卡 我的到会情况 反映一件事 查看答复 我的支部 东一 "
         r"党员三亮 我的三亮卡 一村一品 学习和阵地 使用说明 账号和个人信息.*",
         page.words,
     )
