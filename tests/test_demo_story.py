@@ -175,7 +175,9 @@ def check_desks(people):
 
 def check_member(member, clerk):
     desk = member.open(member.open(JOB, 303).location)
-    theme, month = re.search(r"下一次活动 .{0,20}主题党日 \d+月主题：(\S+) (\d+)月", desk.words).groups()
+    theme, month = re.search(
+        r"下一次活动 .{0,20}主题党日 \d+月主题：(\S+) (?:本次主题：\S+ )?(\d+)月", desk.words
+    ).groups()
     assert theme == rows_of("party_days")[int(month) - 1]["title"]
     action = next(form["action"] for form in desk.document.forms if "/reply" in form["action"])
     assert "按“参加”或“请假”" in desk.html
@@ -202,6 +204,7 @@ def check_judge_and_office(judge, office):
     assert "91 / 目标 100" in stars.words
     assert "下一步请点" not in stars.html + judge.open("/sheets/day").html
     assert re.findall("(东.)经济社党群服务站", office.open("/stars/list").words) == [f"东{n}" for n in "一二三五六七"]
+    assert "上次的问题" in judge.open("/sheets/day")
     job = judge.open(JOB, 303).location
     with judge.app.app_context():
         (sheet,) = db.session.scalars(whole_sheets().where(ScoreSheet.state == SheetState.DRAFT))

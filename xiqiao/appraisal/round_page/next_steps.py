@@ -31,6 +31,7 @@ from xiqiao.appraisal.shared_marks.system_figures import (
 from xiqiao.appraisal.sign_offs.actions import step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.sign_offs.blockers import Blocker
 from xiqiao.appraisal.sign_offs.signed_lists import changes_since_signing, has_outdated_signature
+from xiqiao.appraisal.stations.queries import places_to_enter
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.display.buttons import Button
@@ -91,6 +92,8 @@ def next_step(round_: Round, to_review: Sequence[Station]) -> DueStep:
 def _ready_step(round_: Round) -> DueStep:
     """Return the step that begins the next stage once nothing blocks it, with any button to mend the panel first."""
     text, label = READY[round_.next_stage]
+    if round_.switches.applies and (places := places_to_enter(round_)):
+        text = f"{town_wording(text)}。{first_five(place.name for place in places)}还没有申报，结束以后不能再报"
     advance_button = act_on(round_, label, endpoint="round.move_on", version=round_.version)
     if figures := outdated_figures(round_, now()):
         return _figures_step(round_, figures)

@@ -1,12 +1,14 @@
 """Content of an application (申报): its self-scores (自评) and note, and when they can be changed."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
 from sqlalchemy import exists, func, select
 
-from xiqiao.appraisal.models import Inapplicable, SelfMark, Station
+from xiqiao.appraisal.models import Inapplicable, Round, SelfMark, Station
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.appraisal.stations.transitions import OPEN
@@ -40,6 +42,17 @@ def self_totals(stations: Sequence[Station]) -> dict[int, Decimal | None]:
         .group_by(SelfMark.station_id)
     )
     return dict(db.session.execute(totals).all())
+
+
+def missing_self_scores(round_: Round) -> Counter[int]:
+    """Count the applicable indicators without a self-score, by station id."""
+    is_filled = exists().where(
+        SelfMark.station_id == Station.id, SelfMark.indicator_id == Indicator.id, SelfMark.points.is_not(None)
+    )
+    is_inapplicable = exists().where(Inapplicable.station_id == Station.id, Inapplicable.indicator_id == Indicator.id)
+    items = select(Station.id).join(Indicator, Indicator.rubric_id == round_.rubric_id)
+    items = items.where(Station.round_id == round_.id, Indicator.kind.not_in(ADJUSTMENT_KINDS))
+    return Counter(db.session.scalars(items.where(~is_filled, ~is_inapplicable)))
 
 
 @dataclass(frozen=True)
@@ -112,6 +125,11 @@ def write_note(station: Station, note: str, *, drawn_from: int | None, by: Perso
 def may_fill_in(station: Station) -> bool:
     """Return whether the signed-in person may change the application now."""
     return station.state in OPEN and station.round.switches.screens and bool(may("apply_for_unit", station.unit))
+
+
+def may_withdraw_files(station: Station) -> bool:
+    """Return whether the signed-in person may remove a wrong upload although the application is settled."""
+    return station.round.switches.scores and bool(may("screen_station", station))
 
 
 def refuse_settled_application(station: Station) -> None:
