@@ -1,4 +1,4 @@
-"""First members of a branch: those of its first roster, who begin with its day (docs/rules.md#member-data)."""
+"""First members of a branch: those of its first roster, who begin with its day (docs/reference.md#rosters)."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import date

@@ -1,4 +1,4 @@
-"""Recognise by its members that a roster's unknown branch is a stored one. See docs/rules.md#member-data."""
+"""Recognise by its members that a roster's unknown branch is a stored one. See docs/reference.md#rosters."""
 
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
