@@ -23,7 +23,6 @@ from xiqiao.appraisal.results.queries import results_of, valid_set
 from xiqiao.appraisal.stars.queries import present_records
 from xiqiao.audit.queries import first_fault
 from xiqiao.calendar.models import Event, Reply
-from xiqiao.core.clock import local
 from xiqiao.core.db import db
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import content_in, is_unchanged
@@ -63,10 +62,11 @@ def test_pending_import_of_events_can_be_confirmed_after_the_upgrade(lin, in_db)
     confirm_list(lin, in_db, 4)
     with in_db:
         assert set(db.session.scalars(select(Event.id))) == former_ids
-        events = db.session.scalars(select(Event).where(Event.content.endswith("主题党日")).order_by(Event.starts_at))
-        assert [(event.content, f"{local(event.starts_at):%F}", event.unit_id) for event in events] == [
-            ("植树主题党日", "2027-03-05", unit("东一").id),
-            ("四月主题党日", "2027-04-06", unit("东二").id),
+        is_filled = Event.content.endswith("主题党日") | Event.own_topic.endswith("主题党日")
+        events = db.session.scalars(select(Event).where(is_filled).order_by(Event.starts_at))
+        assert [(event.own_topic, event.content, str(event.day), event.unit_id) for event in events] == [
+            ("植树主题党日", "", "2027-03-05", unit("东一").id),
+            ("", "四月主题党日", "2027-04-06", unit("东二").id),
         ]
 
 
