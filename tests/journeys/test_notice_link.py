@@ -212,3 +212,25 @@ def test_branch_of_twenty_with_six_users_of_the_link_gets_a_complete_list_on_the
     enter(names[8:], "记为参加", "参加 17")
     phone.sees("未回复 0")
     phone.step("complete")
+
+
+def test_long_themes_leave_the_reply_on_the_first_screen(phone):
+    town_topic = "深入学习贯彻全会精神，凝心聚力推动百县千镇万村高质量发展工程实现新突破"
+    own_topic = "传承红色基因践行初心使命，走访慰问困难党员群众，共建和美乡村迎新春"
+    with phone.house.app.test_request_context():
+        hush()
+        publish_topic(soon(9), town_topic)
+        link = notice_url(published(day=soon(9), title="主题党日", wants_reply=True, own_topic=own_topic))
+        card_url = issue_card(member("李丽华"), by=account("lin"), at=now()).url
+        db.session.commit()
+
+    def bottom_of_button(url):
+        text = phone.open(url).page.locator("main").inner_text()
+        assert (text.count(town_topic), text.count(own_topic)) == (1, 1)
+        box = phone.page.get_by_role("button", name="参加").bounding_box()
+        return box["y"] + box["height"]
+
+    assert bottom_of_button(card_url) < 600
+    phone.press("我是李丽华，记住我")
+    phone.sees("已记住李丽华")
+    assert bottom_of_button(link) < 600
