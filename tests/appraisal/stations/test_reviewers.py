@@ -49,8 +49,12 @@ def test_office_is_asked_to_review_for_a_village_without_accounts(lin, in_db):
         applying("东一", "西一", state=StationState.APPLIED)
         secretary = account("jie")
         secretary.disabled_at, secretary.disabled_reason = now(), "调离"
-    assert "请代村（社区）审核西一服务站的申报" in lin.open("/")
-    page = lin.open("/rounds/1")
+    desk = lin.open("/")
+    assert "请代村（社区）审核西一服务站的申报" in desk
+    assert 'href="/rounds/1?review=1"' in desk.html
+    page = lin.open("/rounds/1?review=1")
+    assert "<details open>" in page.html
+    assert "<details open>" not in lin.open("/rounds/1").html
     assert "全部通过" not in page
     box = next(box for box in page.document.all("input") if box.get("type") == "checkbox" and box.get("value") == "2")
     lin.submit(page, MOVES, act="pass", status=303, **{box["name"]: "2"})
