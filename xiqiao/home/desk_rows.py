@@ -10,7 +10,7 @@ from xiqiao.calendar.days.texts import short_day, time_text
 from xiqiao.calendar.events.announced_changes import day_before_last_move
 from xiqiao.calendar.models import EventState, NoticeKind
 from xiqiao.calendar.reminders.queries import Notice
-from xiqiao.core.clock import local
+from xiqiao.core.clock import local_day
 from xiqiao.core.desk import TodoItem
 from xiqiao.core.display.formatting import brief_day, moment
 from xiqiao.core.http.features import is_on
@@ -92,7 +92,7 @@ def next_change_text(notice: Notice) -> str:
         return notice.detail
     parts = [f"原定{moment(event.told_starts_at)}"]
     left_day = day_before_last_move(event)
-    if left_day and left_day != local(event.told_starts_at).date():
+    if left_day and left_day != local_day(event.told_starts_at):
         parts.append(f"曾改到{brief_day(left_day)}")
     return "，".join(filter(None, (*parts, event.reason)))
 
