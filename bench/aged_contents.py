@@ -19,7 +19,7 @@ from sqlalchemy import func, select, text, update
 from bench import records, rounds
 from bench.bulk import add
 from bench.data import name_of
-from tests.cast import account
+from tests.support.cast import account
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.clock import local, now, today

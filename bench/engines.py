@@ -10,7 +10,7 @@ from contextlib import ExitStack
 from dataclasses import replace
 from pathlib import Path
 
-from tests.engines import ENGINES, create_database, drop
+from tests.support.engines import ENGINES, create_database, drop
 from xiqiao import create_app
 from xiqiao.config import Settings, load_settings
 from xiqiao.operations.moving.actions import move_database

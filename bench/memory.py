@@ -31,8 +31,8 @@ from bench.importing import import_roster, invented, workbook
 from bench.rows import ROWS
 from bench.serving import Server, chosen_process_counts, serving
 from bench.starting import MISSPELT_NAME, memory, until_at_rest
-from tests.cast import unit
-from tests.engines import drop
+from tests.support.cast import unit
+from tests.support.engines import drop
 from xiqiao import create_app
 from xiqiao.config import Settings
 from xiqiao.core.app import Intranet

@@ -9,7 +9,7 @@ import signal
 import subprocess
 import sys
 
-from tests.machine import worker_count
+from tests.support.machine import worker_count
 from xiqiao.config import ROOT
 
 #: Each begins with another part of the tests (see `pytest_collection_modifyitems`), and helps the others in the end.

@@ -2,9 +2,9 @@
 
 import re
 
-from tests.cast import account, one, unit
-from tests.days import ago
 from tests.members.people import enter
+from tests.support.cast import account, one, unit
+from tests.support.days import ago
 from xiqiao.accounts.admin.actions import disable_account
 from xiqiao.accounts.grants.actions import delegate, end_grant, give_grant
 from xiqiao.accounts.grants.queries import grants_of

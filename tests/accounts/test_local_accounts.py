@@ -7,11 +7,11 @@ import pytest
 from tests.accounts.access import CODE, FRESH, activate, end_role, give, grant_of, lend, sign_in
 from tests.appraisal.results.helpers import closed, sheet_of
 from tests.appraisal.rounds.helpers import JUDGES, appointed, dismissed, loaded, office, planned, set_stage
-from tests.cast import account, member, one, unit
-from tests.days import ago, soon
 from tests.home.handing_over import roles_of
-from tests.log import log_entries, logged
 from tests.rulebook.rules import set_rule
+from tests.support.cast import account, member, one, unit
+from tests.support.days import ago, soon
+from tests.support.log import log_entries, logged
 from xiqiao.accounts.admin.actions import open_account
 from xiqiao.accounts.grants.queries import grants_of
 from xiqiao.accounts.grants.role_differences import heads_needing_account

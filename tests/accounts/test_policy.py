@@ -1,9 +1,9 @@
 """Who keeps accounts, who gives authority: each cell by hand."""
 
 from tests.accounts.access import give, grant_of
-from tests.cast import member, unit
-from tests.days import ago
-from tests.policy import check
+from tests.support.cast import member, unit
+from tests.support.days import ago
+from tests.support.policy import check
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now

@@ -1,9 +1,9 @@
 """Accounts and the end of their unit."""
 
 from tests.accounts.access import disable, enter_today, give
-from tests.cast import account, member, unit
 from tests.members.people import assert_refused
 from tests.organisation.helpers import branch, end
+from tests.support.cast import account, member, unit
 from xiqiao.accounts.admin.actions import open_account
 from xiqiao.accounts.grants.queries import grants_of
 from xiqiao.core.clock import now

@@ -3,8 +3,8 @@
 from decimal import Decimal
 
 from tests.appraisal.rounds.helpers import entered, indicator, loaded, office, opened, place_of
-from tests.cast import person
-from tests.once import told_once
+from tests.support.cast import person
+from tests.support.once import told_once
 from xiqiao.appraisal.models import Station, StationState
 from xiqiao.appraisal.stations.actions import enter_station
 from xiqiao.appraisal.stations.queries import whole_stations

@@ -7,7 +7,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
 from tests.appraisal.rounds.helpers import JUDGES, indicator, judge_of, loaded, loaded_station
-from tests.cast import person
+from tests.support.cast import person
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.notices.queries import unpublished_stars
 from xiqiao.appraisal.objections.actions import ObjectionFacts, answer_objection, receive_objection

@@ -4,7 +4,7 @@ from decimal import Decimal
 from unittest.mock import patch
 
 from tests.appraisal.rounds.helpers import judge_of, loaded, office
-from tests.cast import unit
+from tests.support.cast import unit
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.paper_sheets.actions import PaperSheet, enter_paper, paper_sheet

@@ -1,7 +1,7 @@
 """Authority over rounds, rubrics, applications and panels. The station is 东一's, below 樵东村."""
 
-from tests import policy
 from tests.appraisal.rounds.helpers import application_given, loaded, loaded_station
+from tests.support import policy
 from xiqiao.appraisal.models import Judge, Round
 from xiqiao.core.db import db
 

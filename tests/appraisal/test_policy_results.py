@@ -5,9 +5,9 @@ The station is 东一's: feng is its recorder, wen and liang are of its village,
 
 import pytest
 
-from tests import policy
 from tests.appraisal.results.helpers import announced, closed
 from tests.appraisal.rounds.helpers import scoring
+from tests.support import policy
 from xiqiao.core.authority import verdict
 
 TABLE = """

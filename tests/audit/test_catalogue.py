@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.cast import one
+from tests.support.cast import one
 from xiqiao.audit.catalogue import describe
 from xiqiao.audit.models import Entry
 from xiqiao.audit.record import audit_log

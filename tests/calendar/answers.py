@@ -3,7 +3,7 @@
 from sqlalchemy import select
 
 from tests.calendar.helpers import published
-from tests.cast import member
+from tests.support.cast import member
 from xiqiao.calendar.models import Answer, Arrival, Audience, Reply, SignUp
 from xiqiao.calendar.replies.actions import reply
 from xiqiao.calendar.replies.sign_ups import sign_up, withdraw

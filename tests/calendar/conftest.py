@@ -1,8 +1,8 @@
 import pytest
 
-from tests import cast
 from tests.calendar.helpers import AUGUST, FIFTH, SEPTEMBER, Apart, at, drawn_up, minutes
 from tests.calendar.notice_texts import enter_notice
+from tests.support import cast
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.calendar.events.series import Series, new_series
 from xiqiao.calendar.series.actions import plan_series

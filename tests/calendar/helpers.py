@@ -10,11 +10,11 @@ import segno
 from sqlalchemy import bindparam, delete, select, update
 from sqlalchemy.orm import joinedload
 
-from tests import cast
-from tests.actions import edit_event, move_event, plan_event, publish_event
-from tests.cast import account, member, one
-from tests.days import soon
-from tests.visitor import Visitor
+from tests.support import cast
+from tests.support.actions import edit_event, move_event, plan_event, publish_event
+from tests.support.cast import account, member, one
+from tests.support.days import soon
+from tests.support.visitor import Visitor
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.calendar.bulk.actions import store_act
 from xiqiao.calendar.bulk.models import ActKind

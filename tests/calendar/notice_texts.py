@@ -5,7 +5,7 @@ Those for 2024 to 2026 are of 2023-10-25, 2024-11-12 and 2025-11-04. That for 20
 
 from datetime import date
 
-from tests.cast import account
+from tests.support.cast import account
 from xiqiao.calendar.days.holiday_notice import WORK, read_notice
 from xiqiao.calendar.days.holidays import HOLIDAYS
 from xiqiao.calendar.days.working_days import Arranged, Days, festivals

@@ -4,11 +4,11 @@ from datetime import date
 
 from sqlalchemy import update
 
-from tests.actions import plan_event
 from tests.calendar.helpers import act_begun, drawn_up, loaded, published, whole_days
 from tests.calendar.notice_texts import enter_notice
-from tests.cast import one
-from tests.days import soon
+from tests.support.actions import plan_event
+from tests.support.cast import one
+from tests.support.days import soon
 from xiqiao.calendar import desk
 from xiqiao.calendar.bulk.models import ActEvent, ActEventState
 from xiqiao.calendar.models import Event

@@ -6,11 +6,11 @@ wen is secretary and liang reviewer of 樵东村, feng recorder of 东一 in it,
 import pytest
 from sqlalchemy import select
 
-from tests import policy
 from tests.accounts.access import end_role
-from tests.actions import plan_event
 from tests.calendar.helpers import act_begun, drawn_up, invited, lecturer_named, loaded, published
-from tests.cast import member, unit
+from tests.support import policy
+from tests.support.actions import plan_event
+from tests.support.cast import member, unit
 from xiqiao.calendar.bulk.models import Act
 from xiqiao.calendar.models import Audience, Event
 from xiqiao.calendar.queries import visible_events

@@ -4,10 +4,10 @@ from datetime import date
 
 from sqlalchemy import delete
 
-from tests.actions import cancel_event, plan_event
 from tests.calendar.helpers import drawn_up, invited, published
-from tests.cast import one, unit
-from tests.days import soon
+from tests.support.actions import cancel_event, plan_event
+from tests.support.cast import one, unit
+from tests.support.days import soon
 from xiqiao.calendar.events.queries import (
     place_called,
     units_to_join,

@@ -4,8 +4,8 @@ import pytest
 from flask_migrate import check
 from sqlalchemy import ForeignKeyConstraint, inspect, text
 
-from tests import engines
-from tests.database import SEARCH_TABLES
+from tests.support import engines
+from tests.support.database import SEARCH_TABLES
 from xiqiao.core.db import Base, db
 from xiqiao.operations.schema import MIGRATIONS
 

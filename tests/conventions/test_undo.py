@@ -1,4 +1,4 @@
-"""Every act that can be undone has a test with `assert_undo_restores` (`tests/undo.py`)."""
+"""Every act that can be undone has a test with `assert_undo_restores` (`tests/support/undo.py`)."""
 
 import ast
 import re

@@ -9,8 +9,8 @@ from flask import get_flashed_messages
 from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, RadioField, StringField
 
-from tests.cast import account
 from tests.conventions.sources import subclasses_of
+from tests.support.cast import account
 from xiqiao.accounts.settings import IDLE_MINUTES
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, VersionConflict, refusals, refuse, refuse_all, required_text

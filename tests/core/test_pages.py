@@ -4,7 +4,7 @@ import pytest
 from flask import Response, get_flashed_messages
 from jinja2 import Template
 
-from tests.visitor import HTMX
+from tests.support.visitor import HTMX
 from xiqiao.core import pages
 
 TEMPLATE = Template("{{ is_form_refused }}")

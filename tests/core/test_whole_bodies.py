@@ -8,8 +8,8 @@ from urllib.parse import urlencode
 import pytest
 from werkzeug.exceptions import LengthRequired
 
-from tests.forked import forked
-from tests.visitor import Visitor
+from tests.support.forked import forked
+from tests.support.visitor import Visitor
 from xiqiao.core.app import refuse_invalid_post
 from xiqiao.core.db import db
 from xiqiao.home.suggestions.actions import Suggestion

@@ -3,9 +3,9 @@
 from sqlalchemy import select, update
 from sqlalchemy.orm import joinedload
 
-from tests.cast import account, member, unit
-from tests.days import ago
 from tests.members.people import enter
+from tests.support.cast import account, member, unit
+from tests.support.days import ago
 from xiqiao.accounts.grants.queries import effective_grants, open_grants
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.core import clock

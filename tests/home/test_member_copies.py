@@ -5,9 +5,9 @@ import pytest
 from tests.accounts.access import end_role, give, grant_of
 from tests.appraisal.rounds.helpers import appointed, planned
 from tests.calendar.helpers import published
-from tests.cast import account, member, one, unit
-from tests.days import ago
 from tests.members.people import enrol
+from tests.support.cast import account, member, one, unit
+from tests.support.days import ago
 from xiqiao.accounts.admin.actions import open_account
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now, today

@@ -4,7 +4,7 @@ import re
 
 from tests.accounts.access import give
 from tests.appraisal.rounds.helpers import scoring
-from tests.visitor import links_on
+from tests.support.visitor import links_on
 from xiqiao.config import ROOT
 from xiqiao.core.roles import Role
 

@@ -1,7 +1,7 @@
 """Previews of imports, as lines of text."""
 
-from tests.helpers import cases
 from tests.imports.staged import staged_rows
+from tests.support.helpers import cases
 
 
 def preview(row, unsaid=("asks", "请核对")):

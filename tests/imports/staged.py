@@ -5,8 +5,8 @@ from datetime import date
 
 from werkzeug.datastructures import FileStorage
 
-from tests.cast import account
 from tests.imports.books import raw_sheet
+from tests.support.cast import account
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.batches import actions as batches

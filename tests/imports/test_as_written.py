@@ -5,12 +5,12 @@ import re
 import pytest
 from sqlalchemy import func, select
 
-from tests.batches import confirmed, outcomes
-from tests.cast import one, unit
-from tests.helpers import cases
 from tests.imports.books import HE, HEAD, LISTS, LU, book, on_disk, roster, word_file
 from tests.imports.staged import answered_page, open_questions, staged_rows, uploaded
 from tests.organisation.helpers import change
+from tests.support.batches import confirmed, outcomes
+from tests.support.cast import one, unit
+from tests.support.helpers import cases
 from xiqiao.core.db import db
 from xiqiao.imports.batches.preview import count_groups, sheet_findings
 from xiqiao.imports.formats.workbook import unpack

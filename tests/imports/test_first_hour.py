@@ -2,11 +2,11 @@
 
 import pytest
 
-from tests import engines
-from tests.cast import unit
 from tests.imports.books import HE, LU, book, roster
 from tests.imports.staged import confirmed_page, uploaded
-from tests.visitor import Visitor
+from tests.support import engines
+from tests.support.cast import unit
+from tests.support.visitor import Visitor
 from xiqiao.accounts.admin.actions import open_account
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.core.clock import now, today

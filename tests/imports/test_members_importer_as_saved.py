@@ -4,10 +4,10 @@ from datetime import date
 
 from sqlalchemy import select
 
-from tests.batches import actions, confirmed, rolled_back
-from tests.cast import member, unit
 from tests.imports.books import HE, LISTS, LU, book, roster, table
 from tests.imports.staged import reasons, staged_rows
+from tests.support.batches import actions, confirmed, rolled_back
+from tests.support.cast import member, unit
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action
 from xiqiao.members.importing.matches import CREATE, IS_OTHER, LEAVE_OUT, WHETHER_TO_CREATE

@@ -4,10 +4,10 @@ from datetime import date
 
 from sqlalchemy import select
 
-from tests.batches import actions, confirmed, outcomes, rolled_back
-from tests.cast import account, member, unit
 from tests.imports.books import book, roster, table
 from tests.imports.staged import open_questions, reasons, staged_rows, tables_of
+from tests.support.batches import actions, confirmed, outcomes, rolled_back
+from tests.support.cast import account, member, unit
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

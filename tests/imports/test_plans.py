@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from tests.batches import actions, confirmed
 from tests.imports.books import across, book, table
 from tests.imports.staged import staged_rows, tables_of
+from tests.support.batches import actions, confirmed
 from xiqiao.calendar.importing.importer import EventsImporter
 from xiqiao.imports.importers import Action
 

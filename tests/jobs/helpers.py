@@ -8,7 +8,7 @@ from pathlib import Path
 
 from sqlalchemy import select
 
-from tests.forked import forked, until
+from tests.support.forked import forked, until
 from xiqiao.core.db import first_then_rollback
 from xiqiao.jobs.models import Worker
 

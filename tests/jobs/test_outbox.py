@@ -9,10 +9,10 @@ from unittest.mock import Mock
 import pytest
 from sqlalchemy import select
 
-from tests.cast import one
-from tests.days import soon
 from tests.jobs.channels import stand_in
 from tests.jobs.helpers import killed_while, never_ends
+from tests.support.cast import one
+from tests.support.days import soon
 from xiqiao.core.clock import at_hour, now
 from xiqiao.core.db import db, first_then_rollback
 from xiqiao.core.exceptions import RuleBroken

@@ -12,10 +12,10 @@ from threading import Barrier, Event, Thread
 import pytest
 from sqlalchemy import select
 
-from tests.cast import one
-from tests.forked import until
 from tests.jobs.helpers import killed_while, never_ends, worker_lock
-from tests.log import log_entries
+from tests.support.cast import one
+from tests.support.forked import until
+from tests.support.log import log_entries
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import audit_log
 from xiqiao.core.clock import now

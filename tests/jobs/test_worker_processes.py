@@ -6,8 +6,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.forked import forked, until
 from tests.jobs.helpers import never_ends, worker_lock
+from tests.support.forked import forked, until
 from xiqiao.commands.worker import run_worker
 from xiqiao.launch import processes
 

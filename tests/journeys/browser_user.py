@@ -23,7 +23,7 @@ from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Locator
 from tests.clock import BROWSER_SCRIPT, machine_time
 from tests.journeys.hands import type_over
 from tests.journeys.server import Server
-from tests.visitor import Visitor
+from tests.support.visitor import Visitor
 from xiqiao.accounts.sign_in.devices import DEVICE_COOKIE
 from xiqiao.demo.township import PASSWORD
 

@@ -8,11 +8,11 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, Error, sync_playwright
 
-from tests.browser import chromium
 from tests.journeys.browser_user import PHONE, BrowserUser
 from tests.journeys.helpers import ARGUMENTS, WALKERS
 from tests.journeys.judging import begin, prepare
 from tests.journeys.server import Server
+from tests.support.browser import chromium
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:

@@ -3,12 +3,12 @@
 from contextlib import closing, contextmanager
 from dataclasses import replace
 
-from tests import engines
-from tests.browser import chromium
 from tests.journeys import gateway
 from tests.journeys.browser_user import PHONE, BrowserUser
 from tests.journeys.helpers import ARGUMENTS
 from tests.journeys.server import Server
+from tests.support import engines
+from tests.support.browser import chromium
 
 
 @contextmanager

@@ -8,15 +8,15 @@ from playwright.sync_api import expect
 
 from tests.appraisal.rounds.helpers import LINES
 from tests.calendar.helpers import card_path, published
-from tests.cast import unit
-from tests.days import ago, soon
 from tests.files.samples import photograph
 from tests.journeys.judging import prepare
 from tests.meetings.editor.helpers import answered, begun
 from tests.meetings.helpers import task_given
 from tests.meetings.ready import ready, with_pages
 from tests.members.people import enrol
-from tests.visitor import Visitor
+from tests.support.cast import unit
+from tests.support.days import ago, soon
+from tests.support.visitor import Visitor
 from xiqiao.appraisal.rubrics.indicators import Gathering
 from xiqiao.core.db import db
 

@@ -6,11 +6,11 @@ from sqlalchemy import select
 
 from tests.appraisal.rounds.helpers import judge_of, loaded
 from tests.calendar.helpers import published
-from tests.cast import account, member
 from tests.journeys.gateway_phone import phone_behind_gateway
 from tests.journeys.hands import noisy_photograph
 from tests.journeys.judging import SHORT, calm, card, marks_of, prepare, rate
 from tests.rulebook.rules import set_rule
+from tests.support.cast import account, member
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.appraisal.panel.slips import issue_slip, slip_url, valid_slip
 from xiqiao.appraisal.settings import SCORES_OUTSIDE

@@ -8,9 +8,9 @@ from tests.appraisal.briefings import FILE_NAME, ITEM_NOTE, NOTE, REASON, add_ap
 from tests.appraisal.papers import copied
 from tests.appraisal.results.helpers import sheet_of
 from tests.appraisal.rounds.helpers import loaded, loaded_station, office, recused, scoring
-from tests.database import InDatabase
 from tests.journeys.browser_user import PHONE
 from tests.journeys.judging import card, line, prepare, tap
+from tests.support.database import InDatabase
 from xiqiao.appraisal.panel.slips import code_of, issue_slip, valid_slip, void_slip
 from xiqiao.appraisal.rounds.actions import resume_round, stop_round
 from xiqiao.appraisal.sheets.submissions import reopen_sheet

@@ -4,11 +4,11 @@ from datetime import timedelta
 
 from playwright.sync_api import expect
 
-from tests.actions import cancel_event
 from tests.calendar.answers import excuse
 from tests.calendar.helpers import at, loaded, published
 from tests.journeys.hands import type_chinese
 from tests.members.people import enrol
+from tests.support.actions import cancel_event
 from xiqiao.calendar.replies.participants import expected_people
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

@@ -4,10 +4,10 @@ from flask_login import login_user
 from playwright.sync_api import expect
 from sqlalchemy import select
 
-from tests.cast import account, member, unit
 from tests.journeys.browser_user import PHONE
 from tests.meetings.editor.clerk import minutes
 from tests.members.people import appoint
+from tests.support.cast import account, member, unit
 from xiqiao.core.db import db
 from xiqiao.demo.story.sample_minutes import sample_minutes
 from xiqiao.meetings.attendance.models import AbsenceReason, Attendance, Presence

@@ -3,9 +3,9 @@
 from playwright.sync_api import expect
 from sqlalchemy import select
 
-from tests.cast import person
 from tests.journeys.hands import go_on
 from tests.journeys.judging import calm, card, line, marks_of, tap
+from tests.support.cast import person
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.models import Inapplicable, Judge
 from xiqiao.appraisal.panel.models import Absence

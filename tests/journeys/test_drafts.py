@@ -2,13 +2,13 @@
 
 from playwright.sync_api import expect
 
-from tests.actions import confirm
-from tests.days import ago
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import type_chinese
 from tests.journeys.quick_taps import comes_to_rest, opened, questions
 from tests.meetings.helpers import committed, started
 from tests.meetings.ready import ready
+from tests.support.actions import confirm
+from tests.support.days import ago
 from xiqiao.meetings.attendance.models import AbsenceReason
 
 FIELD = "您的意见或建议"

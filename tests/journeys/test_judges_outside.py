@@ -5,12 +5,12 @@ from playwright.sync_api import expect
 from werkzeug.exceptions import TooManyRequests
 
 from tests.appraisal.rounds.helpers import judge_of, loaded
-from tests.cast import account
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import noisy_photograph
 from tests.journeys.judging import SHORT, card, line, marks_of, prepare, rate, tap
 from tests.rulebook.rules import set_rule
-from tests.visitor import Visitor
+from tests.support.cast import account
+from tests.support.visitor import Visitor
 from xiqiao.appraisal.panel.slips import issue_slip, slip_url, valid_slip
 from xiqiao.appraisal.settings import SCORES_OUTSIDE
 from xiqiao.core.clock import now

@@ -7,11 +7,11 @@ import psutil
 from playwright.sync_api import Error, expect
 from sqlalchemy import select
 
-from tests.browser import chromium
 from tests.clock import BROWSER_SCRIPT
 from tests.journeys.browser_user import PATIENCE, let_in
 from tests.journeys.helpers import ARGUMENTS
 from tests.meetings.helpers import started
+from tests.support.browser import chromium
 from xiqiao.meetings.models import AgendaItem
 
 SAVED, TYPED, LAST = "会议学习了公报。", "大家讨论了修路的事，同意先修村口一段。", "散会前"

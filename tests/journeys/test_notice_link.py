@@ -4,14 +4,14 @@ import pytest
 from playwright.sync_api import expect
 from sqlalchemy import select
 
-from tests.actions import cancel_event
 from tests.calendar.helpers import hush, publish_topic, published
-from tests.cast import account, member, unit
-from tests.days import soon
 from tests.journeys.gateway_phone import phone_behind_gateway
 from tests.journeys.quick_taps import assert_same_as_reload
 from tests.members.people import enrol
 from tests.rulebook.rules import set_rule
+from tests.support.actions import cancel_event
+from tests.support.cast import account, member, unit
+from tests.support.days import soon
 from xiqiao.accounts.cards.actions import card_holders, issue_card
 from xiqiao.calendar.links import notice_url
 from xiqiao.calendar.models import Reply

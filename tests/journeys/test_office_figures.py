@@ -5,7 +5,7 @@ from sqlalchemy import select
 from tests.appraisal.office_figures.helpers import PARTS
 from tests.appraisal.rounds.helpers import judge_account
 from tests.appraisal.short import PANEL, file_of
-from tests.cast import unit
+from tests.support.cast import unit
 from xiqiao.core.db import db
 from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Place, PlaceKind

@@ -1,9 +1,9 @@
 """A branch of 30 on a phone with large letters, from the notice to the attendance in the record."""
 
 from tests.calendar.helpers import loaded, published
-from tests.cast import unit
-from tests.days import ago, soon
 from tests.members.people import enrol
+from tests.support.cast import unit
+from tests.support.days import ago, soon
 from xiqiao.calendar.replies.participants import expected_people
 from xiqiao.core.db import db
 

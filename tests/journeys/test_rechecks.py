@@ -5,7 +5,7 @@ from datetime import timedelta
 from playwright.sync_api import expect
 
 from tests.appraisal.results.helpers import concluded
-from tests.days import stop_clock
+from tests.support.days import stop_clock
 from xiqiao.core.clock import now
 
 VERSIONS = "fields => fields.map(field => [field.name, field.value, field.getAttribute('value')])"

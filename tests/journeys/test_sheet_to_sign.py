@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 from sqlalchemy import select
 
 from tests.meetings.editor.helpers import answered, begun
-from tests.visitor import Visitor
+from tests.support.visitor import Visitor
 from xiqiao.meetings.models import MeetingVersion
 
 

@@ -8,12 +8,12 @@ from playwright.sync_api import expect
 from sqlalchemy import select, update
 
 from tests.calendar.helpers import published
-from tests.days import ago
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import noisy_photograph, tab_to, type_over
 from tests.meetings.editor.clerk import minutes
 from tests.meetings.helpers import started
 from tests.members.people import enrol
+from tests.support.days import ago
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

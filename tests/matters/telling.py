@@ -6,9 +6,9 @@ from decimal import Decimal
 import pytest
 from sqlalchemy import func, select
 
-from tests.cast import account, one, person, unit
-from tests.database import InDatabase
-from tests.days import ago, soon
+from tests.support.cast import account, one, person, unit
+from tests.support.database import InDatabase
+from tests.support.days import ago, soon
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

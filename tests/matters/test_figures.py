@@ -4,8 +4,6 @@ from datetime import timedelta
 
 import pytest
 
-from tests.cast import unit
-from tests.days import ago, soon
 from tests.matters.telling import (
     accepted,
     answered,
@@ -20,6 +18,8 @@ from tests.matters.telling import (
     taken_back,
     taken_up_again,
 )
+from tests.support.cast import unit
+from tests.support.days import ago, soon
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day

@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests.cast import account, unit
-from tests.days import ago
 from tests.matters.telling import accepted, done, dropped, load, planned, rated, refusal, reported, taken_up_again
 from tests.organisation.helpers import BASIS, branch
+from tests.support.cast import account, unit
+from tests.support.days import ago
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.holders import units_to_hand_to

@@ -1,9 +1,9 @@
 """Who reports, reads and handles matters: each cell by hand."""
 
-from tests import policy
-from tests.cast import unit
 from tests.matters.telling import accepted, done, dropped, planned, reported
 from tests.organisation.helpers import BASIS
+from tests.support import policy
+from tests.support.cast import unit
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

@@ -9,10 +9,10 @@ from openpyxl import load_workbook
 from sqlalchemy import select
 
 from tests.conventions.routes import filled, rows
-from tests.log import log_entries
 from tests.matters.telling import enter, reported, step_url
 from tests.meetings.helpers import task_given
 from tests.outreach import telling as telling_outreach
+from tests.support.log import log_entries
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, Track

@@ -5,11 +5,11 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm.attributes import instance_state
 
-from tests.actions import give_task, start_record
 from tests.calendar.helpers import at
-from tests.cast import unit
-from tests.days import ago
-from tests.once import told_once
+from tests.support.actions import give_task, start_record
+from tests.support.cast import unit
+from tests.support.days import ago
+from tests.support.once import told_once
 from xiqiao.calendar.models import Kind
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Meeting, Task

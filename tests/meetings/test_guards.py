@@ -1,9 +1,9 @@
 """Guards on closed text and on the figures of a ballot."""
 
-from tests.actions import confirm, reopen
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import ready
+from tests.support.actions import confirm, reopen
 
 REASON = "半年没有交思想汇报"
 TALLIES = "/meetings/1/assessments"

@@ -6,9 +6,9 @@ recorder of 东一; hebo and mai stand on its roll; jie is secretary of the othe
 
 import pytest
 
-from tests import policy
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import finalised, ready
+from tests.support import policy
 from xiqiao.core.db import db
 
 TABLE = """

@@ -4,9 +4,9 @@ from datetime import date
 
 import pytest
 
-from tests.cast import member, unit
-from tests.database import count_of
-from tests.days import ago
+from tests.support.cast import member, unit
+from tests.support.database import count_of
+from tests.support.days import ago
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate, later

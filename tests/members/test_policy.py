@@ -1,7 +1,7 @@
 """Who sees and keeps what is known of members. The member of the table belongs to 东一; `own` is the asker's."""
 
-from tests import policy
-from tests.cast import unit
+from tests.support import policy
+from tests.support.cast import unit
 from xiqiao.core.db import db
 from xiqiao.members.models import Member
 

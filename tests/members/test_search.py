@@ -2,9 +2,9 @@
 
 from flask import current_app
 
-from tests.cast import member, person
-from tests.days import ago
 from tests.members.people import appoint, enrol, enter
+from tests.support.cast import member, person
+from tests.support.days import ago
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import PostKind
 from xiqiao.members.search import members_found, posts_found, split_posts

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from tests.cast import unit
+from tests.support.cast import unit
 from xiqiao.network.figures import Census
 from xiqiao.organisation.queries import state_on
 

@@ -4,11 +4,11 @@ from io import BytesIO
 
 import pytest
 
-from tests.cast import member, unit
-from tests.days import ago
 from tests.files.samples import picture
-from tests.log import log_entries, logged
 from tests.members.helpers import BRANCH, ELSEWHERE, HEBO, SHUGEN, VILLAGE
+from tests.support.cast import member, unit
+from tests.support.days import ago
+from tests.support.log import log_entries, logged
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind

@@ -5,11 +5,11 @@ from datetime import date
 
 from sqlalchemy import delete, update
 
-from tests.cast import member, one, unit
-from tests.days import ago
 from tests.members.helpers import BRANCH, VILLAGE
 from tests.members.people import appoint, enter, transfer
 from tests.organisation.helpers import elect
+from tests.support.cast import member, one, unit
+from tests.support.days import ago
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind

@@ -2,12 +2,12 @@
 
 import pytest
 
-from tests.cast import unit
-from tests.days import ago
-from tests.helpers import cases
 from tests.members.people import enrol, enter, transfer
 from tests.network.counting import D, figures
 from tests.organisation.helpers import branch, move
+from tests.support.cast import unit
+from tests.support.days import ago
+from tests.support.helpers import cases
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind as K

@@ -6,8 +6,8 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
-from tests.cast import unit
 from tests.network.counting import D, figures
+from tests.support.cast import unit
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db

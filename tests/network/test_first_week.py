@@ -5,8 +5,8 @@ from datetime import date
 
 from sqlalchemy import delete, update
 
-from tests.cast import account, member, unit
-from tests.visitor import links_on
+from tests.support.cast import account, member, unit
+from tests.support.visitor import links_on
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.core.clock import today
 from xiqiao.core.db import db

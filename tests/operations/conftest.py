@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.cast import unit
+from tests.support.cast import unit
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.models import File

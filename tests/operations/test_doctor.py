@@ -9,9 +9,9 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text, update
 
-from tests import engines
 from tests.meetings.helpers import started
 from tests.operations.helpers import Disk
+from tests.support import engines
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db

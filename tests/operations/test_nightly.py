@@ -9,10 +9,10 @@ import pytest
 from flask import current_app
 from sqlalchemy import select, update
 
-from tests.cast import unit
-from tests.database import count_of
 from tests.jobs.helpers import killed_while, never_ends
 from tests.operations.backups.helpers import stored_file
+from tests.support.cast import unit
+from tests.support.database import count_of
 from xiqiao.accounts.models import ActivationSlip, FailedAttempt, Session
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.days.holidays import KEEP_UP

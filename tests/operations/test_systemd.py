@@ -10,7 +10,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.forked import PATIENCE, forked
+from tests.support.forked import PATIENCE, forked
 from xiqiao import cli, config
 from xiqiao.config import BadSettings, instance_folder, load_settings
 from xiqiao.core.http.hosts import why_not_listen

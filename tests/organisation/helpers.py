@@ -2,8 +2,8 @@
 
 from sqlalchemy import update
 
-from tests.cast import account, unit
 from tests.members.people import enrol
+from tests.support.cast import account, unit
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.organisation.actions import create_unit, edit_unit, move_unit

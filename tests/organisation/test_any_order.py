@@ -5,9 +5,9 @@ from itertools import permutations
 import pytest
 from sqlalchemy import select
 
-from tests import engines
-from tests.days import soon
 from tests.organisation.growth import bring, party_days, places_of_party_days, plan_party_days, roster, stations
+from tests.support import engines
+from tests.support.days import soon
 from xiqiao.accounts.admin.actions import open_account
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.core.clock import now, today

@@ -2,12 +2,12 @@
 
 import pytest
 
-from tests.cast import unit
-from tests.days import ago
-from tests.log import log_entries
 from tests.matters.telling import enter, load
 from tests.members.people import assert_refused
 from tests.organisation.helpers import BASIS, branch, change, end
+from tests.support.cast import unit
+from tests.support.days import ago
+from tests.support.log import log_entries
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.matters.handling.papers import form_papers, notice_paper, notice_text

@@ -6,14 +6,14 @@ import pytest
 from sqlalchemy import select
 
 from tests.calendar.helpers import loaded
-from tests.cast import account, person, unit
-from tests.database import stored_rows
-from tests.days import ago
-from tests.helpers import cases
-from tests.log import log_entries, logged
 from tests.meetings.helpers import task_given
 from tests.members.people import assert_refused, enter, transfer
 from tests.organisation.helpers import BASIS, branch, change, elect, end, group_of, member_of, move, remove_halls
+from tests.support.cast import account, person, unit
+from tests.support.database import stored_rows
+from tests.support.days import ago
+from tests.support.helpers import cases
+from tests.support.log import log_entries, logged
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.calendar.events.actions import cancel_event, restore_event
 from xiqiao.calendar.models import Event

@@ -1,7 +1,7 @@
 """Who keeps the tree. Each cell by hand; wen is secretary of 樵东村, feng recorder of 东一 in it, jie of 樵西村."""
 
-from tests import policy
-from tests.cast import unit
+from tests.support import policy
+from tests.support.cast import unit
 from xiqiao.organisation.models import Unit, UnitForm, UnitKind
 
 TABLE = """

@@ -3,9 +3,9 @@
 import pytest
 from sqlalchemy import select
 
-from tests.cast import unit
-from tests.days import ago
 from tests.organisation.helpers import branch, change, end, group_of, names
+from tests.support.cast import unit
+from tests.support.days import ago
 from xiqiao.core.db import db
 from xiqiao.organisation import queries
 from xiqiao.organisation.actions import create_unit

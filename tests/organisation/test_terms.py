@@ -4,11 +4,11 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.cast import unit
-from tests.log import logged
 from tests.members.people import assert_refused
 from tests.organisation.helpers import BASIS, branch, elect, names
 from tests.rulebook.rules import set_rule
+from tests.support.cast import unit
+from tests.support.log import logged
 from xiqiao.core.clock import today
 from xiqiao.core.dates import later
 from xiqiao.core.db import db

@@ -1,8 +1,8 @@
 """A unit is found by everything that people call it; two that fit, or one that is only similar, are a question."""
 
-from tests.helpers import cases
 from tests.organisation.helpers import names
 from tests.organisation.unit_tables import is_branch, units
+from tests.support.helpers import cases
 from xiqiao.organisation.unit_names import UnitFinder, normalised_name
 
 MEANT = """

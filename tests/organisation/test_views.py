@@ -2,10 +2,10 @@
 
 from datetime import timedelta
 
-from tests.cast import member, unit
-from tests.days import ago
-from tests.log import logged
 from tests.organisation.helpers import branch
+from tests.support.cast import member, unit
+from tests.support.days import ago
+from tests.support.log import logged
 from xiqiao.core.clock import now, today
 from xiqiao.core.display.formatting import day
 from xiqiao.core.storage.json_values import to_json_value

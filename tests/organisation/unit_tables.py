@@ -1,6 +1,6 @@
 """Units without a database, for tests of what their names mean."""
 
-from tests.helpers import cases
+from tests.support.helpers import cases
 from xiqiao.demo.township import UNITS
 from xiqiao.organisation.models import FORMS, Unit, UnitKind
 

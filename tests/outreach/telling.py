@@ -1,8 +1,8 @@
 """Teams, themes and visits for tests, prepared by the actions of the product."""
 
-from tests.cast import account, member, unit
-from tests.days import soon
-from tests.once import told_once
+from tests.support.cast import account, member, unit
+from tests.support.days import soon
+from tests.support.once import told_once
 from xiqiao.calendar.events.series import Series
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

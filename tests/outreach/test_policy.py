@@ -3,10 +3,10 @@
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
-from tests import policy
-from tests.cast import unit
-from tests.days import ago
 from tests.outreach.telling import arranged, heard
+from tests.support import policy
+from tests.support.cast import unit
+from tests.support.days import ago
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.queries import visible_events
 from xiqiao.calendar.viewers import viewer_of

@@ -4,9 +4,9 @@ import sys
 
 from playwright.sync_api import sync_playwright
 
-from tests.browser import chromium
 from tests.pictures import manuals, readmes
 from tests.pictures.demo import demonstration
+from tests.support.browser import chromium
 from xiqiao.config import ROOT
 
 path = chromium() or sys.exit("没有 Chromium。Chromium is missing: apt-get install chromium")

@@ -13,8 +13,8 @@ import time_machine
 from playwright.sync_api import Browser, Page
 
 from tests.clock import BROWSER_SCRIPT
-from tests.engines import once, scratch
-from tests.ports import free_port
+from tests.support.engines import once, scratch
+from tests.support.ports import free_port
 from xiqiao.config import ROOT
 from xiqiao.home.manuals.library import PICTURE_DENSITY
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.log import log_entries
+from tests.support.log import log_entries
 from xiqiao.core.db import db
 from xiqiao.resources.models import Lecturer, Place
 from xiqiao.resources.queries import all_lecturers, all_places

@@ -5,10 +5,10 @@ from flask import current_app
 from sqlalchemy import select
 
 from tests.calendar.helpers import published
-from tests.cast import member, unit
-from tests.days import soon
-from tests.log import log_entries
 from tests.matters.telling import refusal
+from tests.support.cast import member, unit
+from tests.support.days import soon
+from tests.support.log import log_entries
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import VersionConflict

@@ -1,7 +1,7 @@
 """Who keeps places, routes and lecturers. The place belongs to 东一, below 樵东村 of which wen is secretary."""
 
-from tests import policy
-from tests.cast import unit
+from tests.support import policy
+from tests.support.cast import unit
 from xiqiao.core.db import db
 from xiqiao.resources.models import Lecturer, Place
 

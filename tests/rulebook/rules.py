@@ -1,6 +1,6 @@
 """Rules of the office, changed with one line."""
 
-from tests.cast import account
+from tests.support.cast import account
 from xiqiao.core.clock import now, today
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.queries import last_row_id

@@ -3,10 +3,10 @@
 import re
 from datetime import date, timedelta
 
-from tests.cast import one
-from tests.days import ago
 from tests.members.people import assert_refused
 from tests.rulebook.rules import set_rule
+from tests.support.cast import one
+from tests.support.days import ago
 from xiqiao import create_app
 from xiqiao.accounts.settings import IDLE_MINUTES, SLIP_DAYS
 from xiqiao.audit.models import Entry

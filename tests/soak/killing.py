@@ -8,7 +8,7 @@ from http.client import HTTPException
 
 from bench.client import Browser
 from bench.serving import Server
-from tests.forked import until
+from tests.support.forked import until
 
 
 class Writer:

@@ -23,12 +23,12 @@ from werkzeug.middleware.http_proxy import ProxyMiddleware
 from tests.appraisal.papers import FULL, fields
 from tests.appraisal.rounds.helpers import scoring
 from tests.calendar.pages.helpers import NEW, SOON
-from tests.cast import one, unit
 from tests.files.words import word
-from tests.forked import until
 from tests.imports.books import HE, HEAD, book
 from tests.meetings.ready import ready
-from tests.ports import free_port, is_listening
+from tests.support.cast import one, unit
+from tests.support.forked import until
+from tests.support.ports import free_port, is_listening
 from xiqiao.calendar.models import Kind, Theme
 from xiqiao.config import ROOT
 from xiqiao.demo.township import PASSWORD

@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import event
 from sqlalchemy.exc import OperationalError
 
-from tests.database import count_of
+from tests.support.database import count_of
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.db import db
 from xiqiao.core.http.errors import database_status

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from sqlalchemy import func, select
 
-from tests import engines
+from tests.support import engines
 from xiqiao.appraisal.models import Judge, Round
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.rounds.stages import Stage

@@ -9,8 +9,8 @@ from sqlalchemy import select
 from bench.client import new_key
 from bench.rounds import bring_in_judges, fill_crowd, open_places
 from bench.saving import crowd
-from tests.log import log_entries
 from tests.soak.killing import Writer, kill_while_writing
+from tests.support.log import log_entries
 from xiqiao.appraisal.sheets.models import Mark
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.db import db

@@ -10,9 +10,9 @@ from pathlib import Path
 from sqlalchemy import delete, func, select, update
 
 from bench.importing import workbook
-from tests.cast import account
-from tests.database import count_of
-from tests.forked import forked, until
+from tests.support.cast import account
+from tests.support.database import count_of
+from tests.support.forked import forked, until
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate

@@ -8,8 +8,8 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
-from tests.cast import account
-from tests.forked import forked, until
+from tests.support.cast import account
+from tests.support.forked import forked, until
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now
 from xiqiao.core.db import db

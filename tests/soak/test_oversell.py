@@ -11,10 +11,10 @@ import pytest
 from sqlalchemy import select
 
 from tests.calendar.helpers import published
-from tests.cast import account
-from tests.forked import forked
 from tests.members.people import enrol
-from tests.visitor import Visitor
+from tests.support.cast import account
+from tests.support.forked import forked
+from tests.support.visitor import Visitor
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.audit.models import Entry
 from xiqiao.audit.queries import first_fault

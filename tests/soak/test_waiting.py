@@ -12,7 +12,7 @@ from sqlalchemy import event, func, select, update
 from sqlalchemy.exc import DBAPIError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
-from tests.database import count_of
+from tests.support.database import count_of
 from xiqiao.accounts.models import Session
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now

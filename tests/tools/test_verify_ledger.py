@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from tests import engines
+from tests.support import engines
 from tests.tools.scripts import load_script
 from xiqiao.config import ROOT
 from xiqiao.core.db import db

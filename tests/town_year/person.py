@@ -8,7 +8,7 @@ from urllib.parse import urlencode, urljoin
 from lxml import html
 from werkzeug.datastructures import FileStorage, MultiDict
 
-from tests.visitor import Answer
+from tests.support.visitor import Answer
 from xiqiao.config import ROOT
 from xiqiao.home.manuals.library import SUFFIX
 

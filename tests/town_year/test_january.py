@@ -4,7 +4,7 @@ from datetime import datetime
 
 import pytest
 
-from tests.days import stop_clock
+from tests.support.days import stop_clock
 from tests.town_year import material, meetings, operations, setup
 from tests.town_year.material import CLERK, FIRST_NAMES, HEAD, SECRETARY
 from tests.town_year.town import YEAR, Town

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.days import stop_clock
+from tests.support.days import stop_clock
 from tests.town_year import operations, setup
 from tests.town_year.material import CARD_HOLDER, CLERK
 from tests.town_year.town import YEAR, Town

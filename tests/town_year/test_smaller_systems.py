@@ -4,8 +4,8 @@ from datetime import datetime
 
 import pytest
 
-from tests.days import stop_clock
 from tests.imports.books import book
+from tests.support.days import stop_clock
 from tests.town_year import operations, setup
 from tests.town_year.material import CARD_HOLDER, CLERK
 from tests.town_year.town import YEAR, Town

@@ -7,9 +7,9 @@ from unittest.mock import Mock
 
 import segno
 
-from tests import engines
-from tests.days import stop_clock
-from tests.forked import PATIENCE, forked
+from tests.support import engines
+from tests.support.days import stop_clock
+from tests.support.forked import PATIENCE, forked
 from tests.town_year.person import Person
 from xiqiao import cli, load_settings
 from xiqiao.core.clock import SHANGHAI

@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import update
 
 from tests.accounts.access import CODE, FRESH, activate, disable, sign_in
-from tests.cast import account, member, one
-from tests.database import count_of
+from tests.support.cast import account, member, one
+from tests.support.database import count_of
 from xiqiao.accounts.admin.actions import issue_slip
 from xiqiao.accounts.models import Account, ActivationSlip
 from xiqiao.accounts.queries import ids_with_valid_slip

@@ -1,10 +1,10 @@
 """The preview of a list of accounts. Whole lists are tested in tests/imports."""
 
 from tests.accounts.access import disable
-from tests.batches import actions, confirmed
-from tests.cast import account, one, unit
 from tests.members.people import enrol
 from tests.members.previews import checked_preview
+from tests.support.batches import actions, confirmed
+from tests.support.cast import account, one, unit
 from xiqiao.accounts.admin.importer import AccountsImporter
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now

@@ -1,8 +1,8 @@
 """The system administrator renames a login; password, roles and sessions stay."""
 
 from tests.accounts.access import sign_in
-from tests.cast import account
-from tests.log import logged
+from tests.support.cast import account
+from tests.support.log import logged
 
 
 def test_an_administrator_renames_their_own_login(visitor, in_db):

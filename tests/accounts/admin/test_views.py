@@ -5,9 +5,9 @@ from datetime import timedelta
 from sqlalchemy import delete, select
 
 from tests.accounts.access import disable
-from tests.cast import account, member, one, unit
 from tests.members.people import enrol, enter, transfer
 from tests.organisation.helpers import group_of
+from tests.support.cast import account, member, one, unit
 from xiqiao.accounts.admin.actions import issue_slip, open_account, open_account_for
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import can_sign_in, member_of_account

@@ -6,10 +6,10 @@ import pytest
 from sqlalchemy import select
 
 from tests.accounts.access import disable, end_role, enter_today, give, grant_of, lend
-from tests.cast import account, member, one, unit
-from tests.days import ago
 from tests.members.people import assert_refused
 from tests.organisation.helpers import branch
+from tests.support.cast import account, member, one, unit
+from tests.support.days import ago
 from xiqiao.accounts.grants.actions import delegate, end_grant, may_hold
 from xiqiao.accounts.grants.queries import (
     effective_grants,

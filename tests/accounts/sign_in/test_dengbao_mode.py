@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy import update
 
 from tests.accounts.access import sign_in
-from tests.cast import account, one
 from tests.rulebook.rules import set_rule
+from tests.support.cast import account, one
 from xiqiao.accounts.models import FailedAttempt, Session
 from xiqiao.accounts.settings import DENGBAO_MODE
 from xiqiao.accounts.sign_in.authentication import WRONG, next_step

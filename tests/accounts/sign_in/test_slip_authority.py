@@ -3,7 +3,7 @@
 import pytest
 
 from tests.accounts.access import FRESH, activate, disable, end_role, give
-from tests.cast import account
+from tests.support.cast import account
 from xiqiao.accounts.admin.actions import issue_slip
 from xiqiao.core.clock import now
 from xiqiao.core.roles import Role

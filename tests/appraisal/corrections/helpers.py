@@ -1,7 +1,7 @@
 """Corrections of places and accounts, made on their own pages."""
 
 from tests.appraisal.rounds.helpers import loaded
-from tests.cast import account, unit
+from tests.support.cast import account, unit
 from xiqiao.appraisal.queries import recusals_of
 
 ROUND = "/rounds/1"

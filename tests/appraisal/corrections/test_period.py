@@ -7,7 +7,7 @@ import pytest
 from tests.appraisal.corrections.helpers import ADVANCE, ROUND, SIGNING
 from tests.appraisal.rounds.helpers import all_submitted, loaded, planned, scoring
 from tests.appraisal.short import hand_in, scores, short_round
-from tests.log import logged
+from tests.support.log import logged
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.shared_marks import system_figures
 from xiqiao.appraisal.sheets.queries import shared_marks

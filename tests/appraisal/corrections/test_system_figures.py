@@ -7,9 +7,9 @@ import pytest
 from tests.appraisal.corrections.helpers import ADVANCE, ROUND, TAKE_OVER, edit_place
 from tests.appraisal.rounds.helpers import FIGURES, all_submitted, indicator, loaded, loaded_station, office, scoring
 from tests.appraisal.short import scores
-from tests.cast import unit
-from tests.log import logged
 from tests.organisation.helpers import change
+from tests.support.cast import unit
+from tests.support.log import logged
 from xiqiao.appraisal.shared_marks.actions import correct_mark
 from xiqiao.appraisal.sheets.queries import shared_marks
 

@@ -9,14 +9,14 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import text
 
-from tests import engines
 from tests.appraisal.crawls import differing, plain
 from tests.appraisal.rounds.helpers import loaded
 from tests.appraisal.short import hand_in, second_round, short_round
 from tests.conventions.routes import filled
-from tests.days import stop_clock
 from tests.rulebook.rules import set_rule
-from tests.visitor import Visitor
+from tests.support import engines
+from tests.support.days import stop_clock
+from tests.support.visitor import Visitor
 from xiqiao.appraisal.new_round.actions import Guest
 from xiqiao.appraisal.panel.slips import code_of, valid_slip
 from xiqiao.appraisal.settings import SCORES_OUTSIDE

@@ -4,14 +4,14 @@ from dataclasses import replace
 
 import pytest
 
-from tests import engines
 from tests.appraisal.briefings import FILE_NAME, ITEM_NOTE, NOTE, REASON, SELF_SCORE, add_application, two_rounds
 from tests.appraisal.rounds.helpers import divided, indicator, loaded, loaded_station, office, recused, rubric_made
 from tests.appraisal.short import hand_in
-from tests.cast import unit
 from tests.rulebook.rules import set_rule
-from tests.undo import assert_undo_restores
-from tests.visitor import Visitor
+from tests.support import engines
+from tests.support.cast import unit
+from tests.support.undo import assert_undo_restores
+from tests.support.visitor import Visitor
 from xiqiao.appraisal.objections.earlier_reasons import earlier_reasons
 from xiqiao.appraisal.panel.models import RecusalState
 from xiqiao.appraisal.panel.slips import code_of, issue_slip, valid_slip

@@ -18,8 +18,8 @@ from tests.appraisal.rounds.helpers import (
     recused,
     scoring,
 )
-from tests.cast import person
-from tests.days import soon
+from tests.support.cast import person
+from tests.support.days import soon
 from xiqiao.appraisal.judging.day_lines import day_lines
 from xiqiao.appraisal.judging.day_views import CACHE_HEADER, CACHE_SECONDS
 from xiqiao.appraisal.models import StationState

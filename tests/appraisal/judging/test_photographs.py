@@ -18,9 +18,9 @@ from tests.appraisal.rounds.helpers import (
     set_stage,
     submitted,
 )
-from tests.cast import person
 from tests.files.samples import photograph
-from tests.log import log_entries
+from tests.support.cast import person
+from tests.support.log import log_entries
 from xiqiao.appraisal.judging.photographs import add_photograph, remove_photograph
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import begin_sheet

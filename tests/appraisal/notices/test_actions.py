@@ -31,7 +31,7 @@ from tests.appraisal.rounds.helpers import (
     scoring,
     submitted,
 )
-from tests.office_suite import counted
+from tests.support.office_suite import counted
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.notices.actions import read_stored, star_blocks
 from xiqiao.appraisal.notices.queries import latest_publication, published_notice_end

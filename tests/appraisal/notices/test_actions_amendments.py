@@ -12,7 +12,7 @@ from tests.appraisal.results.helpers import (
     together,
 )
 from tests.appraisal.rounds.helpers import FIGURES, at_hand, loaded, office, refused
-from tests.once import told_once
+from tests.support.once import told_once
 from xiqiao.appraisal.notices.queries import latest_publication, published_amendments, published_notice_end
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.models import PublicationKind

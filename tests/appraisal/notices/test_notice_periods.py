@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from tests.appraisal.results.helpers import amended, announced, signed
 from tests.appraisal.rounds.helpers import loaded, loaded_station, office, refused
-from tests.days import ago
+from tests.support.days import ago
 from xiqiao.appraisal.notices.actions import read_stored
 from xiqiao.appraisal.notices.queries import last_objection_day, published_amendments, published_notice_end
 from xiqiao.appraisal.objections.actions import ObjectionFacts, receive_objection

@@ -13,7 +13,7 @@ from tests.appraisal.results.helpers import (
     text_of,
 )
 from tests.appraisal.rounds.helpers import JUDGES, loaded, loaded_station, moved_to, office, recused
-from tests.days import soon
+from tests.support.days import soon
 from xiqiao.appraisal.notices.queries import amendments_of
 from xiqiao.appraisal.notices.star_labels import star_label_at
 from xiqiao.appraisal.results.models import AdjustmentKind

@@ -3,7 +3,7 @@
 from tests.appraisal.results.helpers import closed, marked_again, recomputed, signed, upheld
 from tests.appraisal.rounds.helpers import JUDGES, loaded, loaded_station, office
 from tests.appraisal.stars.helpers import STAR, object_
-from tests.log import log_entries
+from tests.support.log import log_entries
 from xiqiao.appraisal.results.review import decide_as_computed
 from xiqiao.appraisal.rounds.actions import advance
 

@@ -21,8 +21,8 @@ from tests.appraisal.rounds.helpers import (
     scoring,
     submitted,
 )
-from tests.cast import one, person
-from tests.days import ago, soon
+from tests.support.cast import one, person
+from tests.support.days import ago, soon
 from xiqiao.accounts.models import Grant
 from xiqiao.appraisal.panel import actions as panel
 from xiqiao.appraisal.panel.actions import name_chair, reinstate_judge

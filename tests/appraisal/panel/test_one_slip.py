@@ -7,14 +7,14 @@ from dataclasses import replace
 import pytest
 from sqlalchemy import func, select
 
-from tests import engines
 from tests.appraisal.rounds.helpers import loaded, loaded_station, office, place_of
 from tests.appraisal.short import PANEL, hand_in, second_round, short_round
-from tests.cast import person, unit
 from tests.files.samples import photograph
-from tests.log import logged
 from tests.rulebook.rules import set_rule
-from tests.visitor import Visitor
+from tests.support import engines
+from tests.support.cast import person, unit
+from tests.support.log import logged
+from tests.support.visitor import Visitor
 from xiqiao.appraisal.judging.marks_file import FORMAT
 from xiqiao.appraisal.new_round.actions import Guest
 from xiqiao.appraisal.panel.slips import appoint_guest, code_of, valid_slip

@@ -21,7 +21,7 @@ from tests.appraisal.rounds.helpers import (
     scoring,
     submitted,
 )
-from tests.cast import person, unit
+from tests.support.cast import person, unit
 from xiqiao.appraisal.desk_queries import undecided_recusals
 from xiqiao.appraisal.models import Judge, Station, StationState
 from xiqiao.appraisal.panel.actions import dismiss_judge

@@ -4,7 +4,7 @@ import pytest
 
 from tests.appraisal.rounds.helpers import loaded, loaded_station, office, planned, scoring
 from tests.appraisal.short import hand_in, short_round
-from tests.cast import unit
+from tests.support.cast import unit
 from xiqiao.appraisal.new_round.actions import Guest
 from xiqiao.appraisal.panel.slips import code_of, slips_of
 from xiqiao.appraisal.sheets.queries import effective_sheet

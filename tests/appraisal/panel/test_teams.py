@@ -20,7 +20,7 @@ from tests.appraisal.rounds.helpers import (
     refused,
     submitted,
 )
-from tests.database import count_of
+from tests.support.database import count_of
 from xiqiao.appraisal.models import Judge, Station
 from xiqiao.appraisal.panel.models import Assignment, RecusalState
 from xiqiao.appraisal.panel.recusals import note_absence

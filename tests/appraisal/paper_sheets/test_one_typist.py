@@ -4,9 +4,9 @@ import pytest
 
 from tests.appraisal.papers import FULL, fields, paper_of
 from tests.appraisal.rounds.helpers import loaded, loaded_station, office, refused, scoring
-from tests.log import log_entries
 from tests.rulebook.rules import set_rule
-from tests.visitor import links_on
+from tests.support.log import log_entries
+from tests.support.visitor import links_on
 from xiqiao.appraisal.settings import ONE_TYPIST
 from xiqiao.appraisal.sheets.papers import score_sheet_paper
 from xiqiao.appraisal.sheets.submissions import reopen_sheet

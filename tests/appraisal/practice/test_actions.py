@@ -6,8 +6,8 @@ import pytest
 
 from tests.appraisal.practice.helpers import tried, written
 from tests.appraisal.rounds.helpers import indicator, office, opened, planned, refused
-from tests.cast import person
 from tests.files.samples import photograph
+from tests.support.cast import person
 from xiqiao.appraisal.practice.comparison import disagreements_of
 from xiqiao.appraisal.practice.samples import copy_sample, edit_sample, remove_sample, samples_to_copy, texts_of
 from xiqiao.appraisal.rounds.stages import Stage

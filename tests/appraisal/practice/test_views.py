@@ -6,7 +6,7 @@ import pytest
 
 from tests.appraisal.practice.helpers import written
 from tests.appraisal.rounds.helpers import opened, set_stage
-from tests.database import count_of
+from tests.support.database import count_of
 from xiqiao.appraisal.practice.models import PracticeMark, PracticeSheet, Sample
 from xiqiao.appraisal.rounds.stages import Stage
 

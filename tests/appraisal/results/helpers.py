@@ -19,10 +19,10 @@ from tests.appraisal.rounds.helpers import (
     office,
     scoring,
 )
-from tests.cast import person
-from tests.days import soon
 from tests.meetings.papers.helpers import words_of
-from tests.once import told_once
+from tests.support.cast import person
+from tests.support.days import soon
+from tests.support.once import told_once
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.objections.actions import (
     ObjectionFacts,

@@ -7,7 +7,7 @@ import pytest
 
 from tests.appraisal.results.helpers import announced, downloaded
 from tests.appraisal.rounds.helpers import RULES
-from tests.visitor import links_on
+from tests.support.visitor import links_on
 from xiqiao.appraisal.results.scoring import Missed, full_stars
 from xiqiao.appraisal.rounds.rules import Basis
 

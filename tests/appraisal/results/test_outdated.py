@@ -7,8 +7,8 @@ from tests.appraisal import histories
 from tests.appraisal.histories import History
 from tests.appraisal.results.helpers import EQUAL, ONE_OF_FIVE, adjustment, amended, announced, closed, decided, upheld
 from tests.appraisal.rounds.helpers import FIGURES, loaded, loaded_station, office, refused, set_stage
-from tests.database import count_of
 from tests.meetings.papers.helpers import words_of
+from tests.support.database import count_of
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.notices.queries import amendments_of
 from xiqiao.appraisal.objections.actions import ObjectionFacts, receive_objection

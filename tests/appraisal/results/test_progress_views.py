@@ -20,7 +20,7 @@ from tests.appraisal.rounds.helpers import (
     scoring,
     submitted,
 )
-from tests.log import log_entries
+from tests.support.log import log_entries
 from xiqiao.appraisal.panel.actions import dismiss_judge
 from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.results.progress import grid_of, progress_of

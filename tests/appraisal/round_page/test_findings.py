@@ -17,7 +17,7 @@ from tests.appraisal.rounds.helpers import (
     scoring,
     submitted,
 )
-from tests.cast import unit
+from tests.support.cast import unit
 from xiqiao.appraisal.models import PastStar, Round
 from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.queries import valid_set

@@ -11,7 +11,7 @@ from tests.appraisal.results.helpers import adjusted, adjustment, announced, clo
 from tests.appraisal.rounds.helpers import add_past_star, loaded, loaded_station, office
 from tests.appraisal.short import hand_in, short_round
 from tests.imports.staged import staged_rows, taken_in
-from tests.log import logged
+from tests.support.log import logged
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.results.queries import valid_set

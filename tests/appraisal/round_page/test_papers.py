@@ -2,7 +2,7 @@
 
 from tests.appraisal.office_figures.helpers import PARTS, begin, paste
 from tests.appraisal.short import hand_in
-from tests.office_suite import converted, sheets_of
+from tests.support.office_suite import converted, sheets_of
 
 
 def test_feedback_sheet_with_fifteen_reasons_fits_on_one_page(lin, in_db):

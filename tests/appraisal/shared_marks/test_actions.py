@@ -15,8 +15,8 @@ from tests.appraisal.rounds.helpers import (
     refused,
     scoring,
 )
-from tests.cast import person
-from tests.days import soon
+from tests.support.cast import person
+from tests.support.days import soon
 from xiqiao.appraisal.models import Inapplicable
 from xiqiao.appraisal.panel.actions import appoint_judge
 from xiqiao.appraisal.rounds.stages import Stage

@@ -8,7 +8,7 @@ from sqlalchemy.exc import IntegrityError
 
 from tests.appraisal.papers import another_clerk, copied
 from tests.appraisal.rounds.helpers import at_hand, filled, indicator, judge_of, loaded_station, office, scoring
-from tests.database import count_of
+from tests.support.database import count_of
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, enter_mark
 from xiqiao.appraisal.sheets.models import Mark, PaperEntry, ScoreSheet, SheetState
 from xiqiao.appraisal.sheets.queries import effective_sheet

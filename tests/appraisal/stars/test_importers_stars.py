@@ -7,9 +7,9 @@ import pytest
 from sqlalchemy import select
 
 from tests.appraisal.rounds.helpers import add_past_star, office, place_of, refused, scoring
-from tests.batches import actions, confirmed, rolled_back
 from tests.imports.books import book
 from tests.imports.staged import reasons, staged_rows, taken_in
+from tests.support.batches import actions, confirmed, rolled_back
 from xiqiao.appraisal.models import PastStar
 from xiqiao.appraisal.rounds.actions import stop_round
 from xiqiao.appraisal.stars.lists import past_stars_in

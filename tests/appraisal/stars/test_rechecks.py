@@ -6,9 +6,9 @@ import pytest
 
 from tests.appraisal.results.helpers import DECIDED, change, concluded, settled
 from tests.appraisal.rounds.helpers import loaded_station
-from tests.days import stop_clock
-from tests.log import logged
 from tests.rulebook.rules import set_rule
+from tests.support.days import stop_clock
+from tests.support.log import logged
 from xiqiao.appraisal.models import ChangeKind
 from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.appraisal.settings import TARGETS

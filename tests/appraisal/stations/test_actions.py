@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from tests.appraisal.applications import applying
 from tests.appraisal.rounds.helpers import all_submitted, dismissed, loaded, place_of, scoring, submitted
-from tests.database import count_of
+from tests.support.database import count_of
 from xiqiao.appraisal.models import SelfMark, Station, StationState, StationStep
 from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.rounds.blockers import blockers

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from tests.appraisal.applications import applying, fill
 from tests.appraisal.rounds.helpers import LINES, indicator, moved_to, office, refused, rubric_made
-from tests.cast import person
-from tests.helpers import cases
+from tests.support.cast import person
+from tests.support.helpers import cases
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.queries import judged_stations
 from xiqiao.appraisal.rounds.blockers import stage_warnings

@@ -8,11 +8,11 @@ import pytest
 
 from tests.appraisal.applications import applying, whole
 from tests.appraisal.rounds.helpers import office, opened, place_of, refused, scoring
-from tests.batches import actions, confirmed, rolled_back
-from tests.cast import one
-from tests.database import count_of
 from tests.imports.books import book
 from tests.imports.staged import reasons, staged_rows, taken_in
+from tests.support.batches import actions, confirmed, rolled_back
+from tests.support.cast import one
+from tests.support.database import count_of
 from xiqiao.appraisal.models import Station, StationState, StationStep
 from xiqiao.appraisal.stations.actions import move_station
 from xiqiao.core.clock import today

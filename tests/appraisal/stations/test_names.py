@@ -6,7 +6,7 @@ from sqlalchemy import insert, select, update
 
 from tests.appraisal.rounds.helpers import office
 from tests.appraisal.short import short_round
-from tests.cast import unit
+from tests.support.cast import unit
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.office_figures.pasting import read_paste
 from xiqiao.appraisal.office_figures.queries import station_finder

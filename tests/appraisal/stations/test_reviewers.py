@@ -4,7 +4,7 @@ import pytest
 
 from tests.appraisal.applications import applying, fill
 from tests.appraisal.rounds.helpers import loaded_station, place_of
-from tests.cast import account, unit
+from tests.support.cast import account, unit
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.policy import reviewing_path

@@ -17,8 +17,8 @@ from tests.appraisal.rounds.helpers import (
     scoring,
     set_stage,
 )
-from tests.cast import person
-from tests.days import ago, soon
+from tests.support.cast import person
+from tests.support.days import ago, soon
 from xiqiao.appraisal.panel.actions import dismiss_judge, reinstate_judge
 from xiqiao.appraisal.panel.teams import add_to_team
 from xiqiao.appraisal.rounds.stages import Stage

@@ -4,11 +4,11 @@ from datetime import date
 
 import pytest
 
-from tests.actions import cancel_event, plan_event
 from tests.calendar.answers import enter, leave, member
 from tests.calendar.helpers import at, drawn_up, events_of, invited, lecturer_named, published, whole_days
-from tests.cast import one, unit
-from tests.days import soon
+from tests.support.actions import cancel_event, plan_event
+from tests.support.cast import one, unit
+from tests.support.days import soon
 from xiqiao.calendar.agenda.criteria import AgendaCriteria, Scope, scopes_for
 from xiqiao.calendar.agenda.lines import by_day, by_first_day
 from xiqiao.calendar.agenda.queries import events_of_line, lines, lines_up_to

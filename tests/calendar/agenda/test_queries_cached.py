@@ -4,9 +4,9 @@ from datetime import date
 
 import pytest
 
-from tests.actions import cancel_event
 from tests.calendar.helpers import events_of, invited, loaded, published
-from tests.cast import unit
+from tests.support.actions import cancel_event
+from tests.support.cast import unit
 from xiqiao.calendar.agenda.criteria import AgendaCriteria, Scope
 from xiqiao.calendar.agenda.queries import lines
 from xiqiao.calendar.models import OUTREACH

@@ -1,7 +1,7 @@
 import pytest
 
-from tests import engines
-from tests.cast import account, member
+from tests.support import engines
+from tests.support.cast import account, member
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.core.clock import now
 

@@ -7,13 +7,13 @@ from datetime import timedelta
 import pytest
 import time_machine
 
-from tests.actions import cancel_event
 from tests.calendar.answers import activity, answer, excuse, replies
 from tests.calendar.helpers import edit, invited, loaded, published, whole_days
-from tests.cast import account, member, unit
-from tests.days import ago, soon
 from tests.members.people import enrol, enter, transfer
 from tests.rulebook.rules import set_rule
+from tests.support.actions import cancel_event
+from tests.support.cast import account, member, unit
+from tests.support.days import ago, soon
 from xiqiao.accounts.cards.actions import card_holders, issue_card, revoke_card, valid_cards
 from xiqiao.calendar.announcements.pictures import notice_picture
 from xiqiao.calendar.announcements.texts import event_text

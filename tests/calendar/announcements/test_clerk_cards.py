@@ -6,14 +6,14 @@ import pytest
 import time_machine
 from sqlalchemy import select
 
-from tests.actions import move_event
 from tests.calendar.answers import answer, excuse, replies, rows
 from tests.calendar.helpers import edit, loaded, published
-from tests.cast import account, member, unit
-from tests.days import ago, soon
-from tests.log import logged
 from tests.members.people import enrol
 from tests.rulebook.rules import set_rule
+from tests.support.actions import move_event
+from tests.support.cast import account, member, unit
+from tests.support.days import ago, soon
+from tests.support.log import logged
 from xiqiao.accounts.cards.actions import issue_card, valid_cards
 from xiqiao.accounts.grants.queries import grants_of
 from xiqiao.calendar.models import Answer, Audience, Reply

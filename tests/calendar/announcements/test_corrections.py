@@ -4,10 +4,10 @@ import re
 
 import pytest
 
-from tests.actions import cancel_event, restore_event
 from tests.calendar.helpers import edit, hush, invited, loaded, published, put_off
-from tests.cast import account, member
-from tests.days import soon
+from tests.support.actions import cancel_event, restore_event
+from tests.support.cast import account, member
+from tests.support.days import soon
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.calendar.announcements.pictures import notice_picture
 from xiqiao.calendar.announcements.texts import event_text

@@ -5,12 +5,12 @@ import re
 import pytest
 from sqlalchemy import select
 
-from tests.actions import cancel_event
 from tests.calendar.answers import activity, replies
 from tests.calendar.helpers import apart, edit, loaded, published, put_off
-from tests.cast import account, member
-from tests.days import soon
-from tests.visitor import links_on
+from tests.support.actions import cancel_event
+from tests.support.cast import account, member
+from tests.support.days import soon
+from tests.support.visitor import links_on
 from xiqiao.accounts.cards.actions import issue_card, revoke_card
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.feeds.actions import card_feed_code

@@ -4,11 +4,11 @@ import io
 
 import pytest
 
-from tests.actions import cancel_event, plan_event
 from tests.calendar.helpers import drawn_up, invited, is_thumbnail, loaded, published
-from tests.days import soon
 from tests.files.samples import photograph
-from tests.log import logged
+from tests.support.actions import cancel_event, plan_event
+from tests.support.days import soon
+from tests.support.log import logged
 from xiqiao.calendar.artworks.actions import collecting_events, send_artwork, why_closed
 from xiqiao.calendar.days.texts import near_day_text
 from xiqiao.calendar.models import EventState

@@ -5,7 +5,6 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import func, select
 
-from tests.actions import cancel_event, move_event, plan_event
 from tests.calendar.answers import activity, answer, enter, excuse, states
 from tests.calendar.helpers import (
     at,
@@ -20,8 +19,9 @@ from tests.calendar.helpers import (
     run_jobs,
     told_of,
 )
-from tests.cast import account, one, unit
-from tests.log import logged
+from tests.support.actions import cancel_event, move_event, plan_event
+from tests.support.cast import account, one, unit
+from tests.support.log import logged
 from xiqiao.calendar.bulk import actions as acts
 from xiqiao.calendar.bulk.actions import store_act, undo_act
 from xiqiao.calendar.bulk.choice import allowed_events

@@ -4,10 +4,10 @@ from datetime import date
 
 import pytest
 
-from tests.actions import cancel_event, plan_event
 from tests.calendar.helpers import SEPTEMBER, at, drawn_up, loaded, published
-from tests.cast import unit
-from tests.log import logged
+from tests.support.actions import cancel_event, plan_event
+from tests.support.cast import unit
+from tests.support.log import logged
 from xiqiao.calendar.bulk.month_copying import copy_month
 from xiqiao.calendar.events.texts import texts_of
 from xiqiao.calendar.models import EventState

@@ -5,7 +5,7 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from tests.calendar.notice_texts import NOTICES
-from tests.helpers import cases
+from tests.support.helpers import cases
 from xiqiao.calendar.days.holiday_notice import read_notice
 from xiqiao.calendar.days.holidays import HOLIDAYS, INCOMPLETE_NOTICE, KIND_LABELS, HolidayYear
 

@@ -4,10 +4,10 @@ from datetime import date
 
 import pytest
 
-from tests.batches import confirmed, rolled_back
 from tests.calendar.notice_texts import enter_notice
 from tests.imports.previews import previewed
 from tests.imports.staged import taken_in
+from tests.support.batches import confirmed, rolled_back
 from xiqiao.calendar.days.holidays import HOLIDAYS
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.batches.actions import digest_of_rows

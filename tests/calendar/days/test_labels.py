@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from tests.helpers import cases
+from tests.support.helpers import cases
 from xiqiao.calendar.days.labels import signs_of, year_sheet
 
 

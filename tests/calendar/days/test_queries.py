@@ -2,8 +2,8 @@
 
 from datetime import date
 
-from tests.actions import cancel_event
 from tests.calendar.helpers import published
+from tests.support.actions import cancel_event
 from xiqiao.calendar.days import queries as days_off
 from xiqiao.calendar.viewers import viewer_of
 

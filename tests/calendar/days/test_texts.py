@@ -3,8 +3,8 @@
 from datetime import date
 
 from tests.calendar.helpers import at
-from tests.days import soon
-from tests.helpers import cases
+from tests.support.days import soon
+from tests.support.helpers import cases
 from xiqiao.calendar.days import texts as date_format
 from xiqiao.calendar.events.plan import set_times
 from xiqiao.calendar.models import Event

@@ -7,8 +7,8 @@ import pytest
 
 from tests.calendar.helpers import coming_day_off, published
 from tests.calendar.notice_texts import enter_notice
-from tests.helpers import cases
-from tests.visitor import links_on
+from tests.support.helpers import cases
+from tests.support.visitor import links_on
 from xiqiao.calendar.days import views as holiday_views
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.days.year_day import YearDay

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from tests.calendar.notice_texts import days_by_notices
-from tests.helpers import cases
+from tests.support.helpers import cases
 from xiqiao.calendar.days.working_days import (
     Arranged,
     Days,

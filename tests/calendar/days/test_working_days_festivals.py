@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.helpers import cases
+from tests.support.helpers import cases
 from xiqiao.calendar.days.lunar import day_of_lunar, day_of_term, lunar_day
 from xiqiao.calendar.days.working_days import days_between, days_off_by_law, festivals
 

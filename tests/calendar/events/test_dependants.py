@@ -2,11 +2,11 @@
 
 import pytest
 
-from tests.actions import start_record, usual, void
 from tests.calendar.helpers import loaded, published
-from tests.cast import unit
-from tests.days import ago
 from tests.meetings.helpers import committed
+from tests.support.actions import start_record, usual, void
+from tests.support.cast import unit
+from tests.support.days import ago
 from xiqiao.calendar.events.actions import drop_events
 from xiqiao.calendar.events.dependants import PLAN_TABLES, PLANNER_TABLES
 from xiqiao.calendar.models import Event, EventState

@@ -6,13 +6,13 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from tests.actions import cancel_event, plan_event, publish_event, restore_event
 from tests.calendar.helpers import at, drawn_up, edit, hush, invited, loaded, published, put_off, run_jobs
-from tests.cast import one
-from tests.days import soon
-from tests.helpers import cases
 from tests.jobs.channels import stand_in
 from tests.rulebook.rules import set_rule
+from tests.support.actions import cancel_event, plan_event, publish_event, restore_event
+from tests.support.cast import one
+from tests.support.days import soon
+from tests.support.helpers import cases
 from xiqiao.calendar.days.texts import event_time_text, short_day
 from xiqiao.calendar.events import digest
 from xiqiao.calendar.events.actions import take_back_event

@@ -2,11 +2,11 @@
 
 from sqlalchemy import Boolean, Date, Integer
 
-from tests.batches import confirmed
 from tests.calendar.helpers import events_of, loaded, published
-from tests.cast import one
-from tests.days import soon
 from tests.imports.staged import taken_in
+from tests.support.batches import confirmed
+from tests.support.cast import one
+from tests.support.days import soon
 from xiqiao.calendar.events.plan import PLAIN_FIELDS, SHEET_KEYS
 from xiqiao.calendar.importing.export import lines_of_plan
 from xiqiao.calendar.models import Event

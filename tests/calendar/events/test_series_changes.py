@@ -6,7 +6,6 @@ from functools import partial
 
 import pytest
 
-from tests.actions import cancel_event
 from tests.calendar.answers import answer, enter
 from tests.calendar.helpers import (
     AUGUST,
@@ -20,8 +19,9 @@ from tests.calendar.helpers import (
     run_jobs,
     told_of,
 )
-from tests.cast import account, one, unit
-from tests.log import logged
+from tests.support.actions import cancel_event
+from tests.support.cast import account, one, unit
+from tests.support.log import logged
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.bulk import actions as acts
 from xiqiao.calendar.bulk.actions import undo_act

@@ -3,8 +3,8 @@
 import pytest
 
 from tests.calendar.helpers import card_path, edit, events_of, loaded, publish_topic, published, put_off
-from tests.cast import person, unit
-from tests.days import soon
+from tests.support.cast import person, unit
+from tests.support.days import soon
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.bulk.month_copying import copy_month
 from xiqiao.calendar.events.topics import title_with_topics

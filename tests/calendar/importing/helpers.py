@@ -2,8 +2,8 @@
 
 from datetime import date
 
-from tests.cast import person
 from tests.imports.staged import read_now, staged_rows, taken_in
+from tests.support.cast import person
 from xiqiao.core.clock import now, today
 from xiqiao.imports.batches.actions import receive
 from xiqiao.imports.batches.rereading import read_with_answers

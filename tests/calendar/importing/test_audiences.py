@@ -2,12 +2,12 @@
 
 import pytest
 
-from tests.batches import actions, confirmed, rolled_back
 from tests.calendar.helpers import loaded
 from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, doubts, plan_of_clerk, plan_of_office
-from tests.cast import one, unit
 from tests.imports.staged import read_now, staged_rows
-from tests.visitor import links_on
+from tests.support.batches import actions, confirmed, rolled_back
+from tests.support.cast import one, unit
+from tests.support.visitor import links_on
 from xiqiao.calendar.events.actions import publication_errors
 from xiqiao.calendar.importing.audiences import means_everybody
 from xiqiao.calendar.models import Audience, Event

@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from tests.batches import actions, confirmed, rolled_back
 from tests.calendar.helpers import events_of, loaded
-from tests.cast import member, one, person, unit
 from tests.imports.staged import read_now, reasons, taken_in
+from tests.support.batches import actions, confirmed, rolled_back
+from tests.support.cast import member, one, person, unit
 from xiqiao.calendar.events.actions import publish_event
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import Event

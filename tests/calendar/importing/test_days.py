@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from tests.helpers import cases
+from tests.support.helpers import cases
 from xiqiao.calendar.importing.days import OWN_WORDS, part_of_year, planned_days, split_days
 from xiqiao.imports.cells.plan_dates import FEASTS, is_yearless, with_year
 

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.calendar.feeds.helpers import EVENTS, SEEDED, feed
-from tests.helpers import cases
+from tests.support.helpers import cases
 from xiqiao.calendar.importing.ics import is_calendar, read_calendar
 from xiqiao.calendar.importing.times import times_of
 from xiqiao.core.exceptions import RuleBroken

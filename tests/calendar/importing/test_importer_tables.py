@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.helpers import cases
 from tests.imports.books import book, on_disk
+from tests.support.helpers import cases
 from xiqiao.calendar.importing.cells import read_state, split_meetings
 from xiqiao.calendar.importing.importer import EventsImporter
 from xiqiao.calendar.importing.times import times_of

@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests.batches import actions, confirmed
 from tests.calendar.helpers import events_of
 from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, doubts, plan_of_clerk, plan_of_office, with_choices
-from tests.cast import one
+from tests.support.batches import actions, confirmed
+from tests.support.cast import one
 from xiqiao.calendar.guides.actions import guide_of
 from xiqiao.calendar.importing.phones import numbers_in
 from xiqiao.calendar.models import Event

@@ -3,12 +3,12 @@
 import pytest
 from sqlalchemy import update
 
-from tests.batches import actions, confirmed, rolled_back
 from tests.calendar.helpers import edit, events_of, loaded, published
 from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, plan_of_clerk
-from tests.cast import one
-from tests.days import soon
 from tests.imports.staged import staged_rows
+from tests.support.batches import actions, confirmed, rolled_back
+from tests.support.cast import one
+from tests.support.days import soon
 from xiqiao.calendar.events.actions import publish_event
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.importing.contents import CONTENT, changed_contents, undo_content

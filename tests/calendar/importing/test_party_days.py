@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 from sqlalchemy import select, update
 
-from tests.batches import actions, confirmed, rolled_back
 from tests.calendar.helpers import events_of, put_off
 from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, doubts, plan_of_clerk, plan_of_office
-from tests.cast import one
+from tests.support.batches import actions, confirmed, rolled_back
+from tests.support.cast import one
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.db import db

@@ -4,7 +4,7 @@ from collections import defaultdict
 
 import pytest
 
-from tests.helpers import cases
+from tests.support.helpers import cases
 from xiqiao.calendar.importing.times import hours_or_words, normalise_row, times_of
 from xiqiao.core.clock import local
 

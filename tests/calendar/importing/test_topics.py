@@ -4,10 +4,10 @@ from itertools import permutations
 
 import pytest
 
-from tests.batches import confirmed
 from tests.calendar.helpers import events_of
 from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, doubts, plan_of_clerk, plan_of_office, with_choices
 from tests.imports.staged import staged_rows
+from tests.support.batches import confirmed
 from xiqiao.core.exceptions import RuleBroken
 
 pytestmark = pytest.mark.usefixtures("context")

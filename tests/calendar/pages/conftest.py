@@ -4,7 +4,7 @@ import pytest
 
 from tests.calendar.helpers import published
 from tests.calendar.pages.helpers import SOON
-from tests.cast import one, unit
+from tests.support.cast import one, unit
 from xiqiao.calendar.models import Kind, Theme
 
 

@@ -6,7 +6,7 @@ import pytest
 from flask_login import login_user
 
 from tests.calendar.helpers import published
-from tests.cast import person
+from tests.support.cast import person
 from xiqiao.calendar.announcements.card_schedule import CLOSED_TITLE
 from xiqiao.calendar.announcements.card_texts import card_entry
 from xiqiao.calendar.guides.local_facts import local_facts_of

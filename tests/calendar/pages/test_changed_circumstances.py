@@ -1,10 +1,10 @@
 """Pages say who takes a sign-up, which stop has closed, and what was booked while an event was cancelled."""
 
-from tests.actions import cancel_event
 from tests.calendar.answers import activity
 from tests.calendar.helpers import close, invited, published
-from tests.cast import one
-from tests.days import soon
+from tests.support.actions import cancel_event
+from tests.support.cast import one
+from tests.support.days import soon
 from xiqiao.core.db import db
 from xiqiao.core.http.ids import code_for
 from xiqiao.resources.models import Place, Route, Stop

@@ -4,7 +4,6 @@ import re
 from datetime import date, timedelta
 from functools import partial
 
-from tests.actions import cancel_event, mark_held, plan_event
 from tests.calendar.helpers import (
     act_begun,
     at,
@@ -17,8 +16,9 @@ from tests.calendar.helpers import (
     whole_days,
 )
 from tests.calendar.pages.helpers import SOON
-from tests.cast import account, one, unit
-from tests.days import soon
+from tests.support.actions import cancel_event, mark_held, plan_event
+from tests.support.cast import account, one, unit
+from tests.support.days import soon
 from xiqiao.calendar.bulk import choice as act_choice
 from xiqiao.calendar.bulk import views as act_views
 from xiqiao.calendar.bulk.actions import store_act

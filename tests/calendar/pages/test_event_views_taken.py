@@ -2,11 +2,11 @@
 
 import re
 
-from tests.actions import plan_event
 from tests.calendar.helpers import drawn_up, hush, invited, lecturer_named, published
 from tests.calendar.pages.helpers import SOON
-from tests.cast import one
-from tests.days import soon
+from tests.support.actions import plan_event
+from tests.support.cast import one
+from tests.support.days import soon
 from xiqiao.resources.models import Lecturer, Place
 
 

@@ -4,11 +4,11 @@ import pytest
 import time_machine
 from sqlalchemy import update
 
-from tests.batches import confirmed, rolled_back
 from tests.calendar.helpers import at, card_path, edit, events_of, hush, loaded, told_of
-from tests.cast import unit
-from tests.days import soon
 from tests.imports.staged import taken_in
+from tests.support.batches import confirmed, rolled_back
+from tests.support.cast import unit
+from tests.support.days import soon
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.days.texts import month_day, short_day
 from xiqiao.calendar.feeds.events import as_card_event

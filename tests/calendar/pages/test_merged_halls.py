@@ -4,10 +4,10 @@ import pytest
 from sqlalchemy import select, update
 
 from tests.calendar.helpers import card_path, edit, events_of, hush, told_of
-from tests.cast import account, unit
-from tests.days import ago, soon
 from tests.organisation.helpers import end
-from tests.undo import assert_undo_restores
+from tests.support.cast import account, unit
+from tests.support.days import ago, soon
+from tests.support.undo import assert_undo_restores
 from xiqiao.calendar.feeds.events import as_card_event
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now, today

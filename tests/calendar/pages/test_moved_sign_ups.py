@@ -4,11 +4,11 @@ from datetime import timedelta
 
 import pytest
 
-from tests.actions import cancel_event
 from tests.calendar.answers import activity, enter, leave
 from tests.calendar.helpers import events_of, loaded, put_off, run_jobs, told_of
 from tests.calendar.pages.helpers import SOON
-from tests.cast import unit
+from tests.support.actions import cancel_event
+from tests.support.cast import unit
 from xiqiao.calendar.announcements.pictures import notice_picture
 from xiqiao.calendar.announcements.texts import event_text, notice_paper
 from xiqiao.calendar.models import Audience

@@ -2,7 +2,6 @@
 
 import re
 
-from tests.actions import plan_event
 from tests.calendar.answers import came, excuse
 from tests.calendar.helpers import (
     drawn_up,
@@ -14,8 +13,9 @@ from tests.calendar.helpers import (
     run_jobs,
     week_without_holiday,
 )
-from tests.cast import account, member, one, unit
-from tests.days import ago, soon
+from tests.support.actions import plan_event
+from tests.support.cast import account, member, one, unit
+from tests.support.days import ago, soon
 from xiqiao.calendar.announcements.pictures import notice_picture
 from xiqiao.calendar.announcements.texts import notice_facts
 from xiqiao.calendar.events.queries import branches_below

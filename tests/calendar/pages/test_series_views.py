@@ -8,8 +8,8 @@ import pytest
 
 from tests.calendar.helpers import events_of, published
 from tests.calendar.pages.helpers import offered
-from tests.cast import one, unit
-from tests.undo import assert_undo_restores
+from tests.support.cast import one, unit
+from tests.support.undo import assert_undo_restores
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.days.working_days import Shift

@@ -2,10 +2,10 @@
 
 import re
 
-from tests.actions import plan_event
 from tests.calendar.helpers import drawn_up, loaded, published
-from tests.cast import one, unit
-from tests.log import logged
+from tests.support.actions import plan_event
+from tests.support.cast import one, unit
+from tests.support.log import logged
 from xiqiao.calendar.models import EventState, Kind, Theme, Whose
 from xiqiao.calendar.themes.queries import kind_of, kinds, kinds_by_ids, themes
 from xiqiao.core.db import db

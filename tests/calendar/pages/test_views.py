@@ -5,11 +5,11 @@ from datetime import date
 
 import pytest
 
-from tests.actions import cancel_event
 from tests.calendar.answers import activity
 from tests.calendar.helpers import assert_light, events_of, invited, published
 from tests.calendar.pages.helpers import SOON
-from tests.visitor import links_on
+from tests.support.actions import cancel_event
+from tests.support.visitor import links_on
 from xiqiao.core.clock import today
 
 VIEWS = ("", "/month", "/week", "/year")

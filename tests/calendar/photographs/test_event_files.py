@@ -5,9 +5,9 @@ import re
 from datetime import date
 
 from tests.calendar.helpers import invited, is_thumbnail, loaded, pictures_on, published
-from tests.cast import account, unit
 from tests.files.samples import photograph
-from tests.log import logged
+from tests.support.cast import account, unit
+from tests.support.log import logged
 from xiqiao.calendar.photographs.actions import (
     add_photographs,
     photographs_below,

@@ -4,12 +4,12 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.actions import plan_event
 from tests.calendar.answers import activity, answer, excuse, member
 from tests.calendar.helpers import at, drawn_up, invited, published, put_off
-from tests.cast import one, unit
-from tests.days import soon
-from tests.log import logged
+from tests.support.actions import plan_event
+from tests.support.cast import one, unit
+from tests.support.days import soon
+from tests.support.log import logged
 from xiqiao.calendar.replies.actions import ReplySummary, may_answer, summary_of
 from xiqiao.calendar.replies.own_replies import OwnReply, own_reply
 from xiqiao.calendar.replies.participants import expected_people

@@ -7,8 +7,8 @@ from sqlalchemy import select
 
 from tests.calendar.answers import answer, enter, leave
 from tests.calendar.helpers import at, edit, published, put_off
-from tests.cast import account
-from tests.days import ago, soon, stop_clock
+from tests.support.cast import account
+from tests.support.days import ago, soon, stop_clock
 from xiqiao.calendar.announcements.texts import is_chain, notice_facts
 from xiqiao.calendar.bulk.actions import begin_act, undo_act
 from xiqiao.calendar.bulk.models import ActKind

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from tests.calendar.answers import answer, excuse, replies
 from tests.calendar.helpers import at, loaded, published
-from tests.cast import member
+from tests.support.cast import member
 from xiqiao.calendar.models import Answer
 from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.calendar.replies.carrying import carry_answers

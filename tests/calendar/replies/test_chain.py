@@ -6,9 +6,9 @@ from datetime import date
 from tests.calendar.answers import answer as reply_herself
 from tests.calendar.answers import excuse, member
 from tests.calendar.helpers import loaded, published
-from tests.days import ago
-from tests.helpers import cases
 from tests.members.people import enrol
+from tests.support.days import ago
+from tests.support.helpers import cases
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.replies.actions import summary_of
 from xiqiao.calendar.replies.chain import read_chain

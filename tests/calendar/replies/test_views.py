@@ -4,12 +4,12 @@ import re
 
 import pytest
 
-from tests.actions import cancel_event
 from tests.calendar.answers import activity, answer, came, enter, excuse, member, replies
 from tests.calendar.helpers import invited, published, put_off
-from tests.cast import unit
-from tests.days import soon
-from tests.log import logged
+from tests.support.actions import cancel_event
+from tests.support.cast import unit
+from tests.support.days import soon
+from tests.support.log import logged
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.models import Answer
 from xiqiao.calendar.replies.arrivals import arrive

@@ -7,12 +7,12 @@ from sqlalchemy import delete, select
 
 from tests.calendar.answers import excuse
 from tests.calendar.helpers import run_jobs
-from tests.cast import account, unit
-from tests.days import ago, soon
 from tests.imports.books import book
 from tests.imports.staged import answered_page, confirmed_page, uploaded
 from tests.organisation.growth import TITLE, bring, party_days, places_of_party_days, plan_party_days, roster, stations
-from tests.visitor import Visitor
+from tests.support.cast import account, unit
+from tests.support.days import ago, soon
+from tests.support.visitor import Visitor
 from xiqiao.calendar.bulk.actions import begin_act, undo_act
 from xiqiao.calendar.bulk.models import Act, ActKind
 from xiqiao.calendar.events.actions import cancel_event, move_event

@@ -6,8 +6,8 @@ import pytest
 from sqlalchemy import select
 
 from tests.calendar.helpers import AUGUST, at, run_jobs
-from tests.cast import account
-from tests.days import soon
+from tests.support.cast import account
+from tests.support.days import soon
 from xiqiao.calendar.bulk.actions import undo_act
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.events.series import parts_of

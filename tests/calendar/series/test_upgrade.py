@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from flask_migrate import downgrade, upgrade
 
-from tests.cast import one, unit
+from tests.support.cast import one, unit
 from xiqiao.calendar.events.queries import branches_below
 from xiqiao.calendar.events.series import Series
 from xiqiao.core.db import db

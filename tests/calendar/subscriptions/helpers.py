@@ -2,9 +2,9 @@
 
 from flask import current_app
 
-from tests import cast
 from tests.calendar.helpers import apart
-from tests.cast import account, one
+from tests.support import cast
+from tests.support.cast import account, one
 from xiqiao.calendar.feeds.actions import make_feed
 from xiqiao.calendar.models import Theme
 from xiqiao.core.clock import now

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from tests import engines
-from tests.visitor import HTMX, Visitor
+from tests.support import engines
+from tests.support.visitor import HTMX, Visitor
 from xiqiao.config import ROOT
 
 

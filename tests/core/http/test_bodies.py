@@ -11,7 +11,7 @@ from tests.conventions.routes import filled
 from tests.files.samples import picture
 from tests.matters.telling import answered, code_of, receipt_url, switch
 from tests.rulebook.rules import set_rule
-from tests.visitor import HTMX
+from tests.support.visitor import HTMX
 from xiqiao.appraisal.judging.marks_file import read_marks_file
 from xiqiao.appraisal.new_round.actions import Guest
 from xiqiao.appraisal.panel import slips

@@ -11,7 +11,7 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlalchemy.orm.exc import StaleDataError
 from werkzeug.exceptions import LengthRequired, NotFound
 
-from tests.cast import member
+from tests.support.cast import member
 from xiqiao.core.authority import may, public, verdict
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy, RuleBroken, SeveralBroken, VersionConflict

@@ -9,10 +9,10 @@ from urllib.parse import urlsplit
 import pytest
 from sqlalchemy import select
 
-from tests import engines
 from tests.calendar.helpers import published
-from tests.crawl import crawl
-from tests.visitor import Visitor
+from tests.support import engines
+from tests.support.crawl import crawl
+from tests.support.visitor import Visitor
 from xiqiao.calendar.models import Event
 from xiqiao.config import OPTIONAL
 from xiqiao.core.clock import now

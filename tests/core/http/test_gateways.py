@@ -6,10 +6,10 @@ from dataclasses import replace
 import pytest
 from werkzeug import Client, Request, Response
 
-from tests import engines
 from tests.calendar.helpers import published
-from tests.cast import account, member
-from tests.visitor import Answer
+from tests.support import engines
+from tests.support.cast import account, member
+from tests.support.visitor import Answer
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.config import BadSettings, Settings, load_settings
 from xiqiao.core.clock import now

@@ -4,8 +4,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from tests import engines
-from tests.visitor import Visitor
+from tests.support import engines
+from tests.support.visitor import Visitor
 from xiqiao.core.authority import public
 from xiqiao.core.http.headers import cached_by_phones
 

@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import select, text, update
 from sqlalchemy.exc import OperationalError
 
-from tests.cast import account
+from tests.support.cast import account
 from xiqiao.accounts.models import Account, Session
 from xiqiao.core.app import write_afterwards
 from xiqiao.core.authority import may, require

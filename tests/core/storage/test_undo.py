@@ -5,9 +5,9 @@ from sqlalchemy import delete, insert, select
 
 from tests.calendar.answers import excuse
 from tests.calendar.helpers import published
-from tests.cast import account, member, one, unit
-from tests.database import stored_rows
 from tests.organisation.helpers import branch
+from tests.support.cast import account, member, one, unit
+from tests.support.database import stored_rows
 from xiqiao.accounts.models import Account
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now

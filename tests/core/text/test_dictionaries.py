@@ -3,7 +3,7 @@
 import random
 import sys
 
-from tests.forked import PATIENCE, forked
+from tests.support.forked import PATIENCE, forked
 from xiqiao.core.text.dictionaries import strokes_of, syllables_of
 
 

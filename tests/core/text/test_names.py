@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from tests.helpers import READ_AT_START
+from tests.support.helpers import READ_AT_START
 from xiqiao.core.text.name_keys import pinyin_key, strokes_key
 from xiqiao.core.text.names import bare_name, is_among, plain_name, registered_name
 

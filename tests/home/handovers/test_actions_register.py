@@ -7,11 +7,11 @@ from flask_login import login_user
 from sqlalchemy import update
 
 from tests.accounts.access import disable
-from tests.cast import account, member, unit
-from tests.database import count_of
-from tests.days import soon
 from tests.home.handing_over import confirmed, elect, handed_over, roles_of, secretary, sent_for
 from tests.meetings.helpers import task_given
+from tests.support.cast import account, member, unit
+from tests.support.database import count_of
+from tests.support.days import soon
 from xiqiao.core import clock
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 
 from tests.accounts.access import FRESH, end_role, give
-from tests.cast import account, person
-from tests.days import soon
 from tests.home.handing_over import handed_over, roles_of, sent_for, withdraw
 from tests.rulebook.rules import set_rule
+from tests.support.cast import account, person
+from tests.support.days import soon
 from xiqiao.accounts.admin.actions import issue_slip
 from xiqiao.accounts.settings import OFFICE_KEEPS_ACCOUNTS
 from xiqiao.accounts.sign_in.authentication import activate_account, usable_slip

@@ -8,12 +8,12 @@ from functools import partial
 import pytest
 from sqlalchemy import select
 
-from tests.batches import confirmed, outcomes
-from tests.cast import account, member
-from tests.days import set_age
 from tests.imports.books import HE, LU, roster
 from tests.imports.staged import read_now, staged_rows, stored_batch
-from tests.log import log_entries
+from tests.support.batches import confirmed, outcomes
+from tests.support.cast import account, member
+from tests.support.days import set_age
+from tests.support.log import log_entries
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

@@ -5,9 +5,9 @@ import itertools
 import pytest
 from sqlalchemy import update
 
-from tests.batches import confirmed, outcomes
-from tests.cast import member
 from tests.imports.books import HE, roster
+from tests.support.batches import confirmed, outcomes
+from tests.support.cast import member
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.locking.transactions import own_transaction

@@ -4,11 +4,11 @@ import pytest
 from sqlalchemy import select
 
 from tests.accounts.access import disable
-from tests.batches import confirmed, rolled_back
-from tests.cast import account, member, unit
 from tests.imports.books import HE, LU, book, roster
 from tests.imports.staged import stored_batch
-from tests.log import log_entries
+from tests.support.batches import confirmed, rolled_back
+from tests.support.cast import account, member, unit
+from tests.support.log import log_entries
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

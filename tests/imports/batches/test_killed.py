@@ -9,11 +9,11 @@ from datetime import timedelta
 
 import pytest
 
-from tests.batches import confirmed, outcomes
-from tests.cast import account, one
-from tests.database import count_of
 from tests.imports.books import HE, LU, roster
 from tests.jobs.helpers import killed_while, never_ends
+from tests.support.batches import confirmed, outcomes
+from tests.support.cast import account, one
+from tests.support.database import count_of
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

@@ -8,9 +8,9 @@ from datetime import date
 
 from sqlalchemy import update
 
-from tests.batches import outcomes
 from tests.imports.books import LISTS
 from tests.imports.staged import open_questions, read_now, taken_in
+from tests.support.batches import outcomes
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

@@ -4,11 +4,11 @@ from datetime import date
 
 import pytest
 
-from tests.batches import actions, confirmed, outcomes, rolled_back
-from tests.cast import member, one, unit
 from tests.imports.books import roster, table
 from tests.imports.staged import open_questions, reasons, staged_rows
 from tests.members.people import enrol, enter
+from tests.support.batches import actions, confirmed, outcomes, rolled_back
+from tests.support.cast import member, one, unit
 from xiqiao.core.clock import now, today
 from xiqiao.imports.batches.preview import sheet_findings
 from xiqiao.imports.importers import Action

@@ -5,11 +5,11 @@ from unittest.mock import Mock
 import pytest
 from sqlalchemy import delete, select
 
-from tests.batches import confirmed
-from tests.cast import member
 from tests.imports.books import HE, HEAD, LU, book, roster, table
 from tests.imports.staged import staged_rows
-from tests.log import log_entries
+from tests.support.batches import confirmed
+from tests.support.cast import member
+from tests.support.log import log_entries
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy, RuleBroken

@@ -7,9 +7,9 @@ from urllib.parse import unquote
 from openpyxl import load_workbook
 
 from tests.appraisal.applications import applying
-from tests.batches import actions, confirmed
 from tests.imports.books import book
-from tests.log import log_entries
+from tests.support.batches import actions, confirmed
+from tests.support.log import log_entries
 from xiqiao.appraisal.models import PastStar, StationState
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

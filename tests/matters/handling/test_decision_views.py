@@ -2,9 +2,9 @@
 
 import re
 
-from tests.cast import unit
-from tests.days import ago, soon
 from tests.matters.telling import begun, enter, load, step_url, taken_back
+from tests.support.cast import unit
+from tests.support.days import ago, soon
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import day
 from xiqiao.matters.figures import complete_decisions

@@ -2,11 +2,11 @@
 
 import io
 
-from tests.cast import account, unit
 from tests.files.samples import photograph
-from tests.helpers import cases
 from tests.matters.telling import load
 from tests.meetings.helpers import task_given
+from tests.support.cast import account, unit
+from tests.support.helpers import cases
 from xiqiao.files.uploads import Received
 from xiqiao.matters.reports.actions import reporter_account
 from xiqiao.matters.reports.photographs import photograph_values

@@ -5,11 +5,11 @@ from types import SimpleNamespace
 
 from openpyxl import load_workbook
 
-from tests.cast import account, member, unit
-from tests.days import ago
-from tests.helpers import cases
 from tests.matters.deciding import finished
 from tests.matters.telling import LAMP, accepted, begun, done, dropped, plan, planned, rated, reported, switch
+from tests.support.cast import account, member, unit
+from tests.support.days import ago
+from tests.support.helpers import cases
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db

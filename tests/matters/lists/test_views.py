@@ -7,12 +7,12 @@ from operator import attrgetter
 from openpyxl import load_workbook
 from sqlalchemy import select
 
-from tests.cast import account, unit
-from tests.days import ago
-from tests.helpers import cases
-from tests.log import logged_facts
 from tests.matters.telling import LINE, accepted, answered, begun, done, load, rated, rejected, reported, unfolded
 from tests.meetings.helpers import task_given
+from tests.support.cast import account, unit
+from tests.support.days import ago
+from tests.support.helpers import cases
+from tests.support.log import logged_facts
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.models import MatterOrigin, Track

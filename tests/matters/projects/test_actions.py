@@ -6,9 +6,6 @@ from decimal import Decimal
 
 import pytest
 
-from tests.cast import unit
-from tests.days import ago, soon
-from tests.log import logged_facts
 from tests.matters.telling import (
     accepted,
     begun,
@@ -25,6 +22,9 @@ from tests.matters.telling import (
     taken_back,
     taken_up_again,
 )
+from tests.support.cast import unit
+from tests.support.days import ago, soon
+from tests.support.log import logged_facts
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import VersionConflict

@@ -7,11 +7,11 @@ import pytest
 import time_machine
 from sqlalchemy import select
 
-from tests.batches import actions, confirmed
-from tests.cast import person
 from tests.imports.books import book
 from tests.imports.staged import read_now, reasons, staged_rows, taken_in
 from tests.matters.telling import begun, chosen, dropped
+from tests.support.batches import actions, confirmed
+from tests.support.cast import person
 from xiqiao.core.clock import now, start_of_day
 from xiqiao.core.db import db
 from xiqiao.imports.batches.preview import count_groups

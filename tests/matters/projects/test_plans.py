@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 from flask_migrate import downgrade, upgrade
 
-from tests.days import soon, stop_clock
 from tests.matters.telling import chosen, done, enter, load, planned, snapshot_today
+from tests.support.days import soon, stop_clock
 from xiqiao.core.clock import at_hour, today
 from xiqiao.core.dates import eve, parse_day
 from xiqiao.core.db import db

@@ -8,8 +8,8 @@ import time_machine
 from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
-from tests import cast
 from tests.matters.telling import chosen, done, edit, plan, read_whole, taken_back
+from tests.support import cast
 from xiqiao.core.clock import at_hour, today
 from xiqiao.core.db import db
 from xiqiao.matters.models import Satisfaction

@@ -1,6 +1,5 @@
 """合并办理: what is over, or went past the village, is joined to nothing; and whatever was joined works on."""
 
-from tests.cast import account, unit
 from tests.matters.telling import (
     accepted,
     answered,
@@ -15,6 +14,7 @@ from tests.matters.telling import (
     refusal,
     reported,
 )
+from tests.support.cast import account, unit
 from xiqiao.matters.hooks import MatterTargets
 from xiqiao.matters.models import NO_LIMIT, Satisfaction
 from xiqiao.matters.reports.joining import separate

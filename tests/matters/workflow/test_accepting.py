@@ -4,9 +4,9 @@ from datetime import date
 
 import pytest
 
-from tests.cast import unit
-from tests.log import log_entries, logged
 from tests.matters.telling import LAMP, LINE, accepted, begun, done, edit, load, planned, rated, refusal, reported
+from tests.support.cast import unit
+from tests.support.log import log_entries, logged
 from xiqiao.core.clock import today
 from xiqiao.matters.holders import author_unit_name, units_to_hand_to, units_to_make_responsible
 from xiqiao.matters.models import NO_LIMIT, Matter, Satisfaction

@@ -6,8 +6,8 @@ from threading import Barrier
 
 import pytest
 
-from tests.cast import account
 from tests.matters.telling import accepted, load, reported
+from tests.support.cast import account
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import VersionConflict

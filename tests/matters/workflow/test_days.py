@@ -4,10 +4,10 @@ from datetime import date
 
 import pytest
 
-from tests.cast import unit
-from tests.days import ago
 from tests.matters.deciding import consulted, record_begun
 from tests.matters.telling import accepted, dropped, edit, funded, load, posted, refusal, reported, taken_back
+from tests.support.cast import unit
+from tests.support.days import ago
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import add_working_days
 from xiqiao.core.clock import now, today

@@ -2,12 +2,12 @@
 
 import pytest
 
-from tests.cast import unit
-from tests.database import count_of
-from tests.days import ago, soon
 from tests.matters.deciding import consulted, meeting_held, taken_over, voted
 from tests.matters.telling import begun, done, dropped, enter, funded, load, posted
 from tests.rulebook.rules import set_rule
+from tests.support.cast import unit
+from tests.support.database import count_of
+from tests.support.days import ago, soon
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import add_working_days
 from xiqiao.core.clock import today

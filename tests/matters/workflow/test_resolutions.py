@@ -4,12 +4,12 @@ import json
 
 import pytest
 
-from tests.actions import confirm
-from tests.cast import one
-from tests.days import ago
 from tests.matters.deciding import ALL_FOR, meeting_held
 from tests.matters.telling import begun, edit, load, posted, step_url, taken_back
 from tests.meetings.helpers import loaded
+from tests.support.actions import confirm
+from tests.support.cast import one
+from tests.support.days import ago
 from xiqiao.core.clock import now
 from xiqiao.matters.handling.notice_warnings import notice_warning
 from xiqiao.matters.handling.papers import form_papers, notice_text, publisher

@@ -4,8 +4,6 @@ import pytest
 from flask import current_app
 from flask_login import login_user
 
-from tests.cast import account, person, unit
-from tests.days import ago
 from tests.matters.deciding import ALL_FOR, finished, taken_over, voted
 from tests.matters.telling import (
     accepted,
@@ -27,6 +25,8 @@ from tests.matters.telling import (
     taken_back,
     taken_up_again,
 )
+from tests.support.cast import account, person, unit
+from tests.support.days import ago
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import brief_day, day
 from xiqiao.matters.handling.defaults import fresh_step_form

@@ -4,8 +4,8 @@ import pytest
 from flask_migrate import downgrade, upgrade
 from sqlalchemy import text, update
 
-from tests.cast import unit
 from tests.matters.telling import accepted, answered, dropped, edit, load, reported
+from tests.support.cast import unit
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter, MatterState, provisional_title

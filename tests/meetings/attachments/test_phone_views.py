@@ -6,14 +6,14 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select, update
 
-from tests.actions import confirm
-from tests.cast import account, one, unit
 from tests.files.samples import pdf, photograph
-from tests.log import logged
 from tests.meetings.helpers import loaded, started
 from tests.meetings.ready import ready
 from tests.rulebook.rules import set_rule
-from tests.visitor import HTMX
+from tests.support.actions import confirm
+from tests.support.cast import account, one, unit
+from tests.support.log import logged
+from tests.support.visitor import HTMX
 from xiqiao.accounts.models import Grant
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now, today

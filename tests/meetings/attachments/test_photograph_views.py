@@ -8,11 +8,11 @@ import pytest
 from docx import Document
 from sqlalchemy import update
 
-from tests.days import ago
 from tests.files.samples import pdf, photograph
 from tests.meetings.helpers import loaded
 from tests.meetings.papers.helpers import words_of
 from tests.meetings.ready import ready
+from tests.support.days import ago
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.storage.undo import RememberedAct

@@ -6,13 +6,13 @@ import re
 import pytest
 from PIL import Image
 
-from tests.actions import confirm, reopen
 from tests.files.samples import pdf, photograph, transparent_picture
-from tests.log import logged
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import page_called, ready, with_pages
-from tests.visitor import links_on
+from tests.support.actions import confirm, reopen
+from tests.support.log import logged
+from tests.support.visitor import links_on
 from xiqiao.files.disk import path_of
 from xiqiao.files.secrecy import MARKED
 from xiqiao.meetings.attachments.actions import last_removal

@@ -4,12 +4,12 @@ from datetime import date
 
 import pytest
 
-from tests.actions import reopen
-from tests.cast import member, unit
-from tests.days import ago
 from tests.meetings.duties.helpers import final
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import finalised
+from tests.support.actions import reopen
+from tests.support.cast import member, unit
+from tests.support.days import ago
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.meetings.models import MeetingState, Source

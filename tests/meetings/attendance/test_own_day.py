@@ -4,11 +4,11 @@ then, and the tasks that were open. Sources: docs/rules.md#days-of-decisions, an
 import pytest
 from sqlalchemy import delete, update
 
-from tests.actions import close_task
-from tests.cast import unit
-from tests.days import ago
 from tests.meetings.helpers import kinds_of, loaded, started, task_given
 from tests.members.people import enrol, enter, probationer
+from tests.support.actions import close_task
+from tests.support.cast import unit
+from tests.support.days import ago
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.attendance.rolls import call_roll

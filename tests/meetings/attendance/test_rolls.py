@@ -2,15 +2,15 @@
 
 from datetime import date
 
-from tests.actions import start_record
 from tests.calendar.answers import answer, excuse
 from tests.calendar.helpers import published
-from tests.cast import member, one, unit
-from tests.days import ago
-from tests.log import logged_facts
 from tests.meetings.helpers import at, committed, kinds_of
 from tests.meetings.votes.helpers import field_refusal, line_of
 from tests.members.people import enrol, enter, probationer
+from tests.support.actions import start_record
+from tests.support.cast import member, one, unit
+from tests.support.days import ago
+from tests.support.log import logged_facts
 from xiqiao.calendar.models import Reply
 from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.core.clock import now, today

@@ -3,12 +3,12 @@
 import pytest
 
 from tests.calendar.helpers import published
-from tests.cast import member
-from tests.days import ago
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import begun
 from tests.meetings.helpers import committed, loaded, started
 from tests.members.people import enrol, enter
+from tests.support.cast import member
+from tests.support.days import ago
 from xiqiao.calendar.models import Arrival
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

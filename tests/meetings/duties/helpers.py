@@ -4,9 +4,9 @@ from datetime import date
 
 from sqlalchemy import delete, update
 
-from tests.cast import account, unit
 from tests.meetings.helpers import at, kinds_of
 from tests.members.people import enrol
+from tests.support.cast import account, unit
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import now, today

@@ -5,9 +5,9 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import delete, select, update
 
-from tests.cast import member, unit
 from tests.meetings.duties.helpers import WHOLE, YEAR, bare, rule_changed, sit_on_committee
 from tests.members.people import enrol, enter, probationer
+from tests.support.cast import member, unit
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.duties.committees import committee_spans, committees, seated_on

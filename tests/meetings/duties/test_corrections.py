@@ -4,7 +4,6 @@ from datetime import date
 
 import pytest
 
-from tests.actions import reopen
 from tests.meetings.duties.helpers import (
     WHOLE,
     YEAR,
@@ -18,6 +17,7 @@ from tests.meetings.duties.helpers import (
 )
 from tests.meetings.helpers import kinds_of, loaded
 from tests.meetings.papers.helpers import sheets_in
+from tests.support.actions import reopen
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.locking.transactions import reading

@@ -6,13 +6,13 @@ import pytest
 from docx import Document
 
 from tests.calendar.helpers import published
-from tests.cast import account, unit
-from tests.days import ago
 from tests.files.samples import photograph
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import answered, begun
 from tests.meetings.helpers import loaded, task_given
 from tests.meetings.ready import awaiting
+from tests.support.cast import account, unit
+from tests.support.days import ago
 from xiqiao.calendar.guides.actions import publish_guide, save_guide
 from xiqiao.core.clock import now
 from xiqiao.core.papers.blocks import text_of

@@ -3,10 +3,10 @@
 import pytest
 
 from tests.calendar.helpers import published
-from tests.cast import unit
-from tests.days import ago
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import kinds_of, loaded
+from tests.support.cast import unit
+from tests.support.days import ago
 
 CRITICISM = "李丽华：何炳坤开展批评不够大胆。"
 PAPER = "/meetings/1/confirmation/paper"

@@ -4,9 +4,9 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from tests.days import stop_clock
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import loaded
+from tests.support.days import stop_clock
 
 LATE_ENTRY = "/meetings/new?unit=4&kind=members_meeting&since=2025-01-01"
 

@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests.cast import unit
 from tests.meetings.editor.clerk import words_of
 from tests.meetings.editor.helpers import answered, begun
 from tests.members.people import probationer
+from tests.support.cast import unit
 
 VOTE = "一、商量修路。\n经举手表决，赞成7票，反对1票，弃权1票，方案通过。"
 

@@ -2,12 +2,12 @@
 
 import pytest
 
-from tests.actions import give_task, reopen, void
-from tests.cast import unit
-from tests.log import logged
 from tests.meetings.duties.helpers import unit_id
 from tests.meetings.helpers import committed, loaded, started, task_given
 from tests.meetings.ready import finalised
+from tests.support.actions import give_task, reopen, void
+from tests.support.cast import unit
+from tests.support.log import logged
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance.models import Presence

@@ -3,9 +3,9 @@
 import re
 from datetime import date
 
-from tests.log import logged
 from tests.meetings.duties.helpers import final
 from tests.meetings.helpers import loaded
+from tests.support.log import logged
 from xiqiao.meetings.models import MeetingState, Source
 
 PAGE = "/duties/platform"

@@ -5,14 +5,14 @@ from datetime import timedelta
 
 import pytest
 
-from tests.actions import confirm
-from tests.cast import member
-from tests.days import ago
-from tests.log import logged
 from tests.meetings.duties.helpers import rule_changed
 from tests.meetings.helpers import loaded, started
 from tests.meetings.papers.helpers import ADMITTED, name_of, words_of
 from tests.meetings.ready import a_vote, criticised, finalised, ready
+from tests.support.actions import confirm
+from tests.support.cast import member
+from tests.support.days import ago
+from tests.support.log import logged
 from xiqiao.core.clock import today
 from xiqiao.core.papers.blocks import text_of
 from xiqiao.meetings.models import MINUTES

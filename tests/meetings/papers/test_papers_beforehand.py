@@ -4,10 +4,10 @@ from datetime import date
 from urllib.parse import urlencode
 
 from tests.calendar.helpers import published
-from tests.cast import account, unit
-from tests.days import soon
 from tests.meetings.papers.helpers import name_of
 from tests.members.people import enrol
+from tests.support.cast import account, unit
+from tests.support.days import soon
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import day
 from xiqiao.organisation.actions import edit_unit

@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 
 from tests.meetings.papers.helpers import ADMITTED, varied
-from tests.office_suite import converted, text_of
+from tests.support.office_suite import converted, text_of
 from xiqiao.core.papers.blocks import Facts, Note, Paper, Signatures, Table, paragraph
 from xiqiao.core.papers.word import WordFile, word_of
 from xiqiao.meetings.papers.assessments import assessment_form_of_record, grades_paper

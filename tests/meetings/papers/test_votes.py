@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
-from tests.cast import account
 from tests.meetings.papers.helpers import ADMITTED, ELECTION, awkward, read, varied
+from tests.support.cast import account
 from xiqiao.core.clock import today
 from xiqiao.meetings.papers.votes import (
     ballot_papers,

@@ -4,13 +4,13 @@ from types import SimpleNamespace
 
 from sqlalchemy import delete, select
 
-from tests.actions import start_record
 from tests.calendar.helpers import published
-from tests.cast import member, one, unit
-from tests.days import ago
 from tests.matters.deciding import consulted
 from tests.matters.telling import step_url
 from tests.meetings.helpers import loaded
+from tests.support.actions import start_record
+from tests.support.cast import member, one, unit
+from tests.support.days import ago
 from xiqiao.calendar.models import Arrival, Audience
 from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.core.clock import now

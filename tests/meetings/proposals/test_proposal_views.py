@@ -2,11 +2,11 @@
 
 import re
 
-from tests.log import logged_facts
 from tests.meetings.helpers import loaded
 from tests.meetings.vote_pages.helpers import follow, url
 from tests.meetings.votes.helpers import swap_of
 from tests.members.people import still_on_probation
+from tests.support.log import logged_facts
 from xiqiao.meetings.models import MINUTES
 
 PAGE = "/meetings/1/minutes"

@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
-from tests.actions import reopen
-from tests.cast import unit
-from tests.days import ago
 from tests.meetings.helpers import at, committed, kinds_of, loaded, outlined
 from tests.meetings.votes.helpers import field_refusal
+from tests.support.actions import reopen
+from tests.support.cast import unit
+from tests.support.days import ago
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.external.actions import correct_external_record, new_external_record

@@ -4,11 +4,11 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.days import ago
-from tests.log import logged_facts
 from tests.meetings.helpers import loaded, task_given
 from tests.meetings.ready import a_vote
 from tests.meetings.votes.helpers import field_refusal
+from tests.support.days import ago
+from tests.support.log import logged_facts
 from xiqiao.core.clock import now
 from xiqiao.meetings.models import AgendaItem, Task
 from xiqiao.meetings.records.items import add_item, criticism_in, only_item, remove_item, write_item

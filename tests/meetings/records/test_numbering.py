@@ -1,8 +1,8 @@
 """第几次 is typed, and never counted."""
 
-from tests.actions import confirm
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import ready
+from tests.support.actions import confirm
 from xiqiao.meetings.workflow.content import record_of
 
 

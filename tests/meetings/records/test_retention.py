@@ -2,10 +2,10 @@
 
 from datetime import timedelta
 
-from tests.days import ago
 from tests.meetings.duties.helpers import final, rule_changed
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import a_vote
+from tests.support.days import ago
 from xiqiao.calendar.models import Kind, Whose
 from xiqiao.core.db import db
 from xiqiao.meetings.records.retention import retention_of

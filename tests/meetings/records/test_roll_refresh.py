@@ -1,11 +1,11 @@
 """重新核对名册 carries corrected names and departures to every part of an open record."""
 
-from tests.actions import confirm, give_task
-from tests.cast import member, unit
 from tests.meetings.helpers import committed, started
 from tests.meetings.ready import made_ready
 from tests.meetings.votes.helpers import mark, polled
 from tests.members.people import enrol
+from tests.support.actions import confirm, give_task
+from tests.support.cast import member, unit
 from xiqiao.core.clock import today
 from xiqiao.core.papers.blocks import text_of
 from xiqiao.meetings.models import Task

@@ -4,11 +4,11 @@ import re
 from datetime import date
 from urllib.parse import urlencode
 
-from tests.actions import give_task
-from tests.cast import account
 from tests.meetings.duties.helpers import final
 from tests.meetings.helpers import started
 from tests.meetings.searching import written
+from tests.support.actions import give_task
+from tests.support.cast import account
 from xiqiao.core.clock import now
 from xiqiao.meetings.models import MeetingState, Task
 from xiqiao.meetings.search.results import HITS_PER_PAGE

@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 from flask import current_app
 
-from tests.actions import give_task, start_record
-from tests.cast import member
 from tests.meetings.helpers import outlined, started
 from tests.meetings.ready import a_vote
 from tests.meetings.searching import found, written
+from tests.support.actions import give_task, start_record
+from tests.support.cast import member
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.demo.township import CAST

@@ -6,13 +6,13 @@ from functools import partial
 
 import pytest
 
-from tests.actions import close_task, confirm, give_task, reopen
-from tests.cast import member, one, unit
-from tests.days import ago, soon
-from tests.log import logged
 from tests.meetings.helpers import loaded, started, task_given
 from tests.meetings.ready import made_ready
 from tests.members.people import enrol
+from tests.support.actions import close_task, confirm, give_task, reopen
+from tests.support.cast import member, one, unit
+from tests.support.days import ago, soon
+from tests.support.log import logged
 from xiqiao.audit.models import Entry
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.core.clock import today

@@ -1,10 +1,10 @@
 """季度联席会议: its tasks reach the 挂钩 cadres of other branches, and the next one asks about them."""
 
-from tests.actions import give_task
-from tests.cast import member, one
-from tests.days import ago
 from tests.meetings.helpers import loaded, started, task_given
 from tests.members.people import enrol
+from tests.support.actions import give_task
+from tests.support.cast import member, one
+from tests.support.days import ago
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.proposals.text import mentions_in
 from xiqiao.meetings.reading.tasks import TaskReading

@@ -4,11 +4,11 @@ from datetime import date, timedelta
 
 import pytest
 
-from tests.actions import close_task, give_task, void
-from tests.days import ago
-from tests.log import log_entries, logged
 from tests.meetings.helpers import committed, started
 from tests.meetings.papers.helpers import name_of, sheets_in, words_of
+from tests.support.actions import close_task, give_task, void
+from tests.support.days import ago
+from tests.support.log import log_entries, logged
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import Reference, db
 from xiqiao.core.display.formatting import day

@@ -5,11 +5,11 @@ from datetime import timedelta
 
 import pytest
 
-from tests.actions import confirm, usual
-from tests.cast import account, one
-from tests.days import soon
 from tests.meetings.helpers import committed, loaded, started, task_given
 from tests.meetings.ready import made_ready, newest
+from tests.support.actions import confirm, usual
+from tests.support.cast import account, one
+from tests.support.days import soon
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day

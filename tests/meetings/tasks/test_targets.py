@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.cast import one
-from tests.log import logged
 from tests.meetings.helpers import task_given
+from tests.support.cast import one
+from tests.support.log import logged
 from xiqiao.core.db import Reference
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.tasks import targets as task_targets

@@ -1,8 +1,8 @@
 """民主测评: tallies of all members are typed at once."""
 
-from tests.log import logged_facts
 from tests.meetings.helpers import loaded
 from tests.meetings.votes.helpers import versions
+from tests.support.log import logged_facts
 
 ADDRESS = "/meetings/1/assessments"
 

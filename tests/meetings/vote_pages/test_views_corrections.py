@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests.log import logged_facts
 from tests.meetings.helpers import loaded
 from tests.meetings.vote_pages.helpers import EDIT, fields_of, take
 from tests.meetings.votes.helpers import mark, versions
+from tests.support.log import logged_facts
 
 
 @pytest.fixture(autouse=True)

@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests.log import logged_facts
 from tests.meetings.duties.helpers import rule_changed
 from tests.meetings.helpers import committed, kinds_of
 from tests.meetings.votes.helpers import field_refusal, line_of, mark, voters
+from tests.support.log import logged_facts
 from xiqiao.core.clock import today
 from xiqiao.meetings.votes.assessments import fingerprint, review_doubts, save_assessment
 from xiqiao.meetings.votes.models import Assessment, Grade

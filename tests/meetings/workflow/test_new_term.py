@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 from lxml import etree
 
-from tests.actions import confirm
-from tests.cast import member, unit
 from tests.meetings.editor.clerk import Clerk, minutes
 from tests.meetings.helpers import loaded
 from tests.members.people import enter
+from tests.support.actions import confirm
+from tests.support.cast import member, unit
 from xiqiao.core.clock import today
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.records.roll_refresh import pending_roll_changes

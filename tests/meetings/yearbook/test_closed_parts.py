@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.actions import confirm, reopen, void
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import ready, with_pages
+from tests.support.actions import confirm, reopen, void
 from xiqiao.audit.private_words import WITHHELD, facts_to_show
 
 BOOK = "/meetings/books/4"

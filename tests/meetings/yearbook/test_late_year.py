@@ -8,14 +8,14 @@ from docx import Document
 from PIL import Image
 from sqlalchemy import update
 
-from tests.actions import confirm, void
-from tests.cast import account, member, unit
 from tests.files.samples import pdf, photograph
 from tests.meetings.duties.helpers import final
 from tests.meetings.helpers import committed, loaded
 from tests.meetings.papers.helpers import read, words_of
 from tests.meetings.ready import finalised, ready
-from tests.visitor import links_on
+from tests.support.actions import confirm, void
+from tests.support.cast import account, member, unit
+from tests.support.visitor import links_on
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.locking.transactions import own_transaction

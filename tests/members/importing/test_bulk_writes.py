@@ -3,9 +3,9 @@
 import pytest
 from sqlalchemy import event, select
 
-from tests.batches import confirmed, rolled_back
 from tests.imports.books import book
 from tests.imports.staged import taken_in
+from tests.support.batches import confirmed, rolled_back
 from xiqiao.core.db import db
 from xiqiao.members.models import Fact, Member
 

@@ -2,11 +2,11 @@
 
 import pytest
 
-from tests.cast import member, one, unit
-from tests.database import count_of
-from tests.days import soon
 from tests.imports.books import book
 from tests.imports.staged import answered_page, confirmed_page, uploaded
+from tests.support.cast import member, one, unit
+from tests.support.database import count_of
+from tests.support.days import soon
 from xiqiao.imports.tables.texts import ANSWER_FOUND, ANSWER_KEEP_NAME, ANSWER_RENAME
 from xiqiao.members.importing.matches import IS_OTHER, IS_SAME, MOVE
 from xiqiao.organisation.actions import GROUPS_KEEP_NAMES, create_unit

@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests.cast import unit
 from tests.imports.staged import uploaded
 from tests.organisation.growth import bring, roster
-from tests.visitor import links_on
+from tests.support.cast import unit
+from tests.support.visitor import links_on
 from xiqiao.core.clock import today
 
 NAMES = ["卞守义", "芮小川", "甄大川", "荀一山", "鄢立本", "蒯文斌", "阚德旺", "逯金海"]

@@ -5,13 +5,13 @@ from datetime import date, datetime
 import pytest
 from sqlalchemy import select
 
-from tests.cast import account, member, unit
-from tests.days import stop_clock
 from tests.imports.books import book
 from tests.imports.staged import answered_page, confirmed_page, uploaded
 from tests.meetings.helpers import kinds_of
 from tests.members.people import appoint, enrol, transfer
 from tests.organisation.helpers import branch, change, group_of
+from tests.support.cast import account, member, unit
+from tests.support.days import stop_clock
 from xiqiao.core.clock import SHANGHAI, now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

@@ -6,10 +6,10 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from tests.cast import account, member, unit
-from tests.days import soon
 from tests.imports.books import book
 from tests.imports.staged import answered_page, confirmed_page, uploaded
+from tests.support.cast import account, member, unit
+from tests.support.days import soon
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day

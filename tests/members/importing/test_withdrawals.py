@@ -2,14 +2,14 @@
 
 import pytest
 
-from tests.actions import confirm
 from tests.calendar.helpers import published
-from tests.cast import member, unit
-from tests.database import count_of, stored_rows
 from tests.meetings.helpers import loaded, started
 from tests.meetings.ready import made_ready
 from tests.organisation.growth import bring, roster
-from tests.visitor import links_on
+from tests.support.actions import confirm
+from tests.support.cast import member, unit
+from tests.support.database import count_of, stored_rows
+from tests.support.visitor import links_on
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db

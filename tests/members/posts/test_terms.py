@@ -4,10 +4,10 @@ from datetime import date
 
 from sqlalchemy import func, select
 
-from tests.cast import member, unit
-from tests.days import ago
 from tests.members.helpers import BRANCH
 from tests.members.people import appoint, enrol, enter
+from tests.support.cast import member, unit
+from tests.support.days import ago
 from xiqiao.core.clock import today
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind

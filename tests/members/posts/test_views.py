@@ -6,12 +6,12 @@ from itertools import product
 from flask import current_app
 from sqlalchemy import select
 
-from tests.cast import account, member, unit
-from tests.days import ago
-from tests.log import log_entries
 from tests.members.helpers import BRANCH, ELSEWHERE, HEBO, VILLAGE
 from tests.members.people import appoint, assert_refused, enrol, enter, transfer
 from tests.organisation.helpers import BASIS, end, group_of
+from tests.support.cast import account, member, unit
+from tests.support.days import ago
+from tests.support.log import log_entries
 from xiqiao.core.clock import today
 from xiqiao.core.desk import lines_of
 from xiqiao.core.display.formatting import day

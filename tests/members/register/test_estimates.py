@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.cast import member, one
 from tests.imports.books import book
 from tests.imports.staged import answered_page, confirmed_page, uploaded
+from tests.support.cast import member, one
 from xiqiao.members.importing.matches import A_YEAR_LATER
 from xiqiao.members.models import Fact
 

@@ -3,11 +3,11 @@
 import re
 from datetime import date
 
-from tests.cast import member, unit
-from tests.days import ago
 from tests.members.helpers import BRANCH, GROUP, HEBO, VILLAGE
 from tests.members.people import assert_refused, enrol
 from tests.organisation.helpers import end, group_of
+from tests.support.cast import member, unit
+from tests.support.days import ago
 from xiqiao.core.clock import now
 from xiqiao.members.register.affiliations import assign_group
 from xiqiao.members.register.roll_queries import roll

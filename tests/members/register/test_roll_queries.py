@@ -1,9 +1,9 @@
 """The figures of a roll by the units below are those of the rolls themselves."""
 
-from tests.cast import unit
-from tests.days import ago
 from tests.members.people import enrol, enter
 from tests.organisation.helpers import move
+from tests.support.cast import unit
+from tests.support.days import ago
 from xiqiao.core.clock import today
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.register.fact_queries import facts_of

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.cast import member
+from tests.support.cast import member
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

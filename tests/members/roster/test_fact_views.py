@@ -6,9 +6,9 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
-from tests.days import ago
 from tests.members.helpers import BRANCH, HEBO, SHUGEN, stored_member
 from tests.members.people import assert_refused, enrol, enter, probationer
+from tests.support.days import ago
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later

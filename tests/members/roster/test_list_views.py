@@ -5,11 +5,11 @@ from datetime import timedelta
 
 import pytest
 
-from tests.cast import member
-from tests.days import ago
 from tests.members.helpers import BRANCH, HEBO
 from tests.members.people import enrol, enter, probationer
-from tests.visitor import links_on
+from tests.support.cast import member
+from tests.support.days import ago
+from tests.support.visitor import links_on
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import day
 from xiqiao.members.facts import FactKind

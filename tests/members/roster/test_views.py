@@ -4,10 +4,10 @@ import re
 
 from sqlalchemy import func, select
 
-from tests.cast import member
-from tests.log import log_entries
 from tests.members.helpers import BRANCH, ELSEWHERE, HEBO, PHONE, SHUGEN
 from tests.rulebook.rules import set_rule
+from tests.support.cast import member
+from tests.support.log import log_entries
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import today
 from xiqiao.core.dates import later

@@ -13,7 +13,7 @@ from sqlalchemy import create_engine, select, text
 from sqlalchemy.engine import make_url
 from sqlalchemy.pool import NullPool
 
-from tests import engines
+from tests.support import engines
 from xiqiao.accounts.models import Account
 from xiqiao.audit.queries import first_fault
 from xiqiao.cli import main

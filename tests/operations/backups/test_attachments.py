@@ -6,12 +6,12 @@ import pytest
 from flask_migrate import downgrade
 from PIL import Image
 
-from tests.actions import confirm, reopen
-from tests.cast import account
 from tests.files.samples import pdf, photograph
 from tests.meetings.helpers import committed, started
 from tests.meetings.ready import made_ready, with_pages
 from tests.operations.backups.helpers import damage, mounted_disk, stored_file
+from tests.support.actions import confirm, reopen
+from tests.support.cast import account
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.disk import is_intact, path_of

@@ -13,10 +13,10 @@ from unittest.mock import Mock
 import pytest
 from sqlalchemy.exc import OperationalError
 
-from tests.days import set_age
-from tests.forked import forked, until
 from tests.jobs.helpers import never_ends
 from tests.operations.helpers import Disk
+from tests.support.days import set_age
+from tests.support.forked import forked, until
 from xiqiao.files import store
 from xiqiao.operations.backups import actions as backup
 from xiqiao.operations.backups import databases

@@ -6,11 +6,11 @@ import pytest
 from sqlalchemy import select
 
 from tests.appraisal.results.helpers import announced
-from tests.cast import account, person
-from tests.database import stored_rows
-from tests.log import logged
 from tests.matters.telling import accepted, answered, done, dropped, joined, load, rated, receipt_url, reported
 from tests.rulebook.rules import set_rule
+from tests.support.cast import account, person
+from tests.support.database import stored_rows
+from tests.support.log import logged
 from xiqiao.appraisal.objections.actions import (
     ObjectionFacts,
     object_for_station,

@@ -2,12 +2,12 @@
 
 import pytest
 
-from tests.actions import confirm, start_record
 from tests.calendar.helpers import at, card_path, loaded, published
-from tests.cast import account, member
-from tests.days import soon, stop_clock
 from tests.meetings.helpers import committed, task_given
 from tests.meetings.ready import made_ready
+from tests.support.actions import confirm, start_record
+from tests.support.cast import account, member
+from tests.support.days import soon, stop_clock
 from xiqiao.meetings.attendance.models import AbsenceReason, Presence
 from xiqiao.meetings.records.creation import outline_of
 

@@ -1,10 +1,10 @@
 """个人信息说明 and the auditor's paper say what is true of this installation."""
 
-from tests.actions import give_task
-from tests.cast import account, unit
 from tests.matters.telling import code_of, switch
 from tests.meetings.ready import ready
 from tests.rulebook.rules import set_rule
+from tests.support.actions import give_task
+from tests.support.cast import account, unit
 from xiqiao.accounts.settings import DENGBAO_MODE, PASSWORD_DAYS
 from xiqiao.audit.queries import head
 from xiqiao.core.clock import today

@@ -13,7 +13,7 @@ from uuid import uuid4
 from flask_migrate import upgrade
 from sqlalchemy import MetaData, create_engine, func, select
 
-from tests import engines
+from tests.support import engines
 from xiqiao.config import Settings
 from xiqiao.core import clock
 from xiqiao.core.db import db

@@ -6,10 +6,10 @@ They were uploaded on 26 December 2026. Release fcb5072 kept only the rows of a 
 import pytest
 from sqlalchemy import select
 
-from tests import engines
-from tests.cast import member, one, unit
 from tests.imports.staged import read, staged_rows
 from tests.operations.releases.instances import shift_clock, upgraded
+from tests.support import engines
+from tests.support.cast import member, one, unit
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import local
 from xiqiao.core.db import db

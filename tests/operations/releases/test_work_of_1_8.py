@@ -11,14 +11,14 @@ from pathlib import Path
 
 import pytest
 
-from tests import engines
 from tests.calendar.helpers import card_path
-from tests.cast import one, unit
 from tests.matters.telling import enter, step_url
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.papers.helpers import words_of
 from tests.operations.releases.helpers import confirm_list
 from tests.operations.releases.instances import shift_clock, upgraded
+from tests.support import engines
+from tests.support.cast import one, unit
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.models import Result
 from xiqiao.calendar.models import Event

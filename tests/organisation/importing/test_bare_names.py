@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests.batches import confirmed, outcomes
-from tests.cast import unit
 from tests.imports.books import book
 from tests.imports.staged import read_now, staged_rows, taken_in
+from tests.support.batches import confirmed, outcomes
+from tests.support.cast import unit
 from xiqiao.core.clock import now
 from xiqiao.imports.batches.preview import rows_to_choose
 from xiqiao.imports.batches.rereading import include_rows, leave_rows_out

@@ -1,7 +1,7 @@
 """Kind, form, short name and parent that follow from the full name of a unit, as tables."""
 
-from tests.helpers import cases
 from tests.organisation.unit_tables import units
+from tests.support.helpers import cases
 from xiqiao.organisation.importing.derived_facts import (
     form_by_names,
     is_same_unit,

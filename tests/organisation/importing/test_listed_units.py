@@ -1,8 +1,8 @@
 """The unit that a list means: by its title, sheet and file, and the words of its rows."""
 
-from tests.helpers import cases
 from tests.organisation.helpers import names
 from tests.organisation.unit_tables import is_branch, units
+from tests.support.helpers import cases
 from xiqiao.imports.tables.rows import Row
 from xiqiao.organisation.importing.listed_units import ListedUnits
 

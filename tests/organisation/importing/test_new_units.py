@@ -5,10 +5,10 @@ import re
 import pytest
 from sqlalchemy import func, select
 
-from tests.cast import member, one, unit
 from tests.imports.books import book
 from tests.imports.staged import answered_page, confirmed_page, read, uploaded
 from tests.organisation.growth import bring
+from tests.support.cast import member, one, unit
 from xiqiao.core.db import db
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place

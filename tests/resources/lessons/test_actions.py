@@ -3,7 +3,7 @@
 import io
 
 from tests.files.samples import photograph
-from tests.log import log_entries
+from tests.support.log import log_entries
 
 NEW, VIDEO = "/lessons/new", "https://video.example.cn/v/1?id=2#t=3"
 

@@ -3,10 +3,10 @@
 import pytest
 from sqlalchemy import select
 
-from tests.batches import actions, confirmed, rolled_back
-from tests.cast import unit
 from tests.imports.books import book
 from tests.imports.staged import read_now, reasons, staged_rows, taken_in
+from tests.support.batches import actions, confirmed, rolled_back
+from tests.support.cast import unit
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken

@@ -4,12 +4,12 @@ import pytest
 from sqlalchemy import select
 
 from tests.appraisal.rounds.helpers import opened
-from tests.batches import actions, confirmed, outcomes, rolled_back
 from tests.calendar.helpers import published
-from tests.cast import one, unit
-from tests.days import ago, soon
 from tests.imports.books import book
 from tests.imports.staged import open_questions, reasons, taken_in
+from tests.support.batches import actions, confirmed, outcomes, rolled_back
+from tests.support.cast import one, unit
+from tests.support.days import ago, soon
 from xiqiao.calendar.events.queries import place_called
 from xiqiao.calendar.models import Event
 from xiqiao.core.db import db

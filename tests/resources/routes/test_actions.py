@@ -3,7 +3,7 @@
 import pytest
 from sqlalchemy import select
 
-from tests.log import log_entries
+from tests.support.log import log_entries
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, VersionConflict
 from xiqiao.resources.actions import add_resource, edit_resource

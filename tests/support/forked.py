@@ -1,0 +1,50 @@
+"""Child processes that are copies of the test process. A new one would need seconds to import the program."""
+
+from __future__ import annotations
+
+import os
+import sys
+import time
+from collections.abc import Callable
+from multiprocessing import get_context
+from multiprocessing.process import BaseProcess
+from pathlib import Path
+from warnings import catch_warnings
+
+from flask import current_app, has_app_context
+
+from tests.support.in_place import shared
+from xiqiao.core.db import db
+
+
+def forked(act: Callable[[], object], said: Path = Path(os.devnull)) -> BaseProcess:
+    """Run the action in a child process, which prints to the file, if one is named.
+
+    It has a process group and database connections of its own, since none may be shared.
+    """
+    if has_app_context():
+        db.session.rollback()
+        db.engine.dispose()
+        shared.add(current_app.config["SETTINGS"].sqlite_path)
+
+    def begin() -> None:
+        os.setsid()
+        sys.stdout = sys.stderr = said.open("w", 1, "utf-8")
+        act()
+
+    process = get_context("fork").Process(target=begin)
+    with catch_warnings(action="ignore", category=DeprecationWarning):  # of threads, such as pytest-xdist has
+        process.start()
+    return process
+
+
+#: Seconds. On a busy machine the first start alone takes a minute.
+PATIENCE = 180
+
+
+def until(is_so: Callable[[], object], seconds: float = PATIENCE) -> None:
+    """Wait until another process or thread has made the condition true."""
+    deadline = time.monotonic() + seconds
+    while not is_so():
+        assert time.monotonic() < deadline, "it did not happen"
+        time.sleep(0.05)
