@@ -88,7 +88,7 @@ def _plan_party_days(browser: Browser, address: str, camera: Camera) -> None:
         press(page, "预览日期")
         camera.shoot("calendar-5", control(page, "确认日期并保存"))
         page.goto(f"{address}calendar/guides")
-        page.locator("main a[href^='/calendar/guides/']").first.click()
+        page.locator("main .cards a[href^='/calendar/guides/']").first.click()
         control(page, "修改").click()
         camera.shoot(
             "calendar-6", page.get_by_role("textbox").and_(page.locator("[name=topic]")), control(page, "保存")
