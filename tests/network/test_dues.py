@@ -105,5 +105,5 @@ def test_election_reminder_counts_the_readers_units_without_a_term(visitor, in_d
     assert "10 个单位还没有登记本届的当选日期，无法提醒：樵东村、东二、" in visitor("lin").open("/network/terms")
     page = visitor("liang").open("/network/terms")
     assert "2 个单位还没有登记本届的当选日期，无法提醒：樵东村、东二。" in page
-    assert "登记了任期的单位里，没有任期将满的单位" in page
+    assert "登记了任期的单位里，到2027年6月27日为止没有任期将满的单位" in page
     assert "无法提醒" not in visitor("feng").open("/network/terms")
