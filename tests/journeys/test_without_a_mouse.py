@@ -56,7 +56,7 @@ def test_menu_closes_on_escape_or_on_a_click_outside_it(walker, house):
     with house.app.app_context():
         record = finalised("东一").id
     page = walker("feng").open(f"/meetings/{record}").page
-    menu, button = page.locator(".more[open]"), page.get_by_text("更多操作")
+    menu, button = page.locator(".more[open]"), page.get_by_text("更多操作", exact=True)
     button.press("Enter")
     menu.get_by_role("link", name="作废").focus()
     page.keyboard.press("Escape")
