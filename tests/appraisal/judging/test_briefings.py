@@ -1,4 +1,4 @@
-"""Who reads an application and the last round's reasons on a score sheet."""
+"""Readers of an application and of the last round's reasons on a score sheet."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Whose desk an application reaches, and what its writers and reviewers are told."""
+"""Dashboard items for applications, and the hints for their writers and reviewers."""
 
 import pytest
 
