@@ -12,7 +12,7 @@ from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.text.lists import move_row
 from xiqiao.meetings.models import CRITICISM, AgendaItem, Meeting, Task, refuse_settled
-from xiqiao.meetings.policy import is_for_criticism
+from xiqiao.meetings.policy import CLOSABLE_TEXTS, is_for_criticism
 from xiqiao.meetings.queries import sibling_records
 from xiqiao.meetings.reading import marks
 from xiqiao.meetings.records.agenda import new_item
@@ -118,7 +118,7 @@ def write_item(
 
 def _closable_words(item: AgendaItem) -> tuple[str | None, ...]:
     """Return the texts of an item that outsiders do not get while it is closed."""
-    return item.text, item.points, item.decision, item.subjects, item.lecture_title
+    return tuple(getattr(item, name) for name in CLOSABLE_TEXTS)
 
 
 def move_item(meeting: Meeting, item: AgendaItem, step: int) -> None:
