@@ -1,13 +1,17 @@
 """Queries for the units that the pages of records and duties offer or name."""
 
 from collections.abc import Collection, Sequence
+from datetime import date
 
-from sqlalchemy import or_, select
+from sqlalchemy import Select, or_, select
 
+from xiqiao.accounts.grants.queries import local_units_looked_after, serves_several_branches
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import Person, holds_any
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.roles import BRANCH, LOCAL, OFFICE, READERS
+from xiqiao.core.storage.statements import built_once
 from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitForm
 from xiqiao.organisation.queries import all_units, is_inside
@@ -42,6 +46,18 @@ def only_branch(account: Account) -> Unit | None:
         return None
     unit = next(grant.unit for grant in account.effective if grant.unit.path == paths[0])
     return unit if unit.form in BRANCH_FORMS else None
+
+
+def names_looked_after(account: Account) -> dict[int, str]:
+    """Map the ids of `local_units_looked_after` to their short names; empty for the staff of a single branch."""
+    if not serves_several_branches(account):
+        return {}
+    return dict(db.session.execute(_names_looked_after(account, today())).all())
+
+
+@built_once
+def _names_looked_after(person: Person, on: date) -> Select[int, str]:
+    return select(Unit.id, Unit.short_name).where(Unit.id.in_(local_units_looked_after(person, on)))
 
 
 def names_below(unit: Unit) -> dict[str, str]:
