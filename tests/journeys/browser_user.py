@@ -125,8 +125,19 @@ class BrowserUser:
     def session_cookie(self) -> str:
         return str(self.house.app.config["SESSION_COOKIE_NAME"])
 
+    def waits_until_idle(self) -> None:
+        """Wait until the page has loaded, and neither htmx nor the judge's day has a request under way."""
+        self.page.wait_for_load_state()
+        expect(self.page.locator(".htmx-request, [data-renewing]")).to_have_count(0)
+
+    def end_session(self, login: str) -> None:
+        """End the session on the server. A request that is still under way would open the sign-in dialog too early."""
+        self.waits_until_idle()
+        self.house.end_sessions(login)
+
     def forget_session(self) -> None:
         """Drop the session, as a closed browser does, and keep the cookie of the device."""
+        self.waits_until_idle()
         self.context.clear_cookies(name=self.session_cookie)
 
     def open(self, path: str) -> BrowserUser:

@@ -189,11 +189,13 @@ def test_branch_of_twenty_with_six_users_of_the_link_gets_a_complete_list_on_the
     phone.sees("未回复 19")
     clerks_cookies = phone.context.cookies()
     for name, url in cards.items():
+        phone.waits_until_idle()
         phone.context.clear_cookies()
         phone.open(url).press(f"我是{name}，记住我")
         phone.sees(f"已记住{name}")
         phone.open(link).press("参加")
         phone.sees("✓ 已回复参加")
+    phone.waits_until_idle()
     phone.context.clear_cookies()
     phone.context.add_cookies(clerks_cookies)
     phone.open(link).sees("未回复 14")

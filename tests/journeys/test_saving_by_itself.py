@@ -100,7 +100,7 @@ def test_autosave_and_sign_in_dialog_wait_for_ime_composition_to_end(walker, hou
     assert item().text == "学习文件"
     assert not [each for each in sent if "xue" in each or "wen" in each]
 
-    house.end_sessions("feng")
+    feng.end_session("feng")
     feng.field("内容").press("End")
     type_chinese(feng.page, ("taolun", "讨论"), pause=2.3)
     dialog = feng.page.get_by_role("dialog", name="请重新登录")

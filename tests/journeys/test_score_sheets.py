@@ -58,7 +58,7 @@ class TestScoring:
 class TestWithoutANetwork:
     def test_unsent_marks_are_kept_for_their_judge_when_the_session_expires(self, gu, house):
         """Somebody else uses the tablet before the judge signs in again."""
-        house.end_sessions("gu")
+        gu.end_session("gu")
         tap(gu, "无障碍与适老", "B")
         expect(gu.page.get_by_role("dialog")).to_contain_text("填写的内容会自动保存")
         line(gu, "待上传 1")
