@@ -1,5 +1,6 @@
 """A member's page gives the attendance of this year and the last, from the records that its reader may read."""
 
+import re
 from datetime import date
 
 import pytest
@@ -10,11 +11,12 @@ from tests.meetings.ready import finalised
 from tests.support.actions import reopen
 from tests.support.cast import member, unit
 from tests.support.days import ago
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.models import MeetingState, Source
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Fact, Post, PostKind
+from xiqiao.members.register.affiliations import transfer_member
 
 
 @pytest.fixture
@@ -37,6 +39,17 @@ def test_new_branch_does_not_see_the_meetings_of_the_old_one(shown, in_db):
         finalised("东一")
         member("何炳坤").branch_id = unit("西一").id
     assert ("到会 1 次" in shown("jie"), "到会 1 次" in shown("zhou")) == (False, True)
+
+
+def test_each_year_names_the_time_in_a_branch_whose_records_the_reader_cannot_see(shown, in_db):
+    in_db(
+        lambda: transfer_member(member("何炳坤"), unit("西一"), since=date(2026, 12, 15), basis="", by=None, at=now())
+    )
+    assert re.findall(r"(\S+)，这段时间没有计全", shown("jie")) == [
+        "2026年1月1日至2026年12月14日在东一",
+        "2025年1月1日至2025年12月31日在东一",
+    ]
+    assert ("没有计全" in shown("zhou"), "没有计全" in shown("hebo")) == (False, False)
 
 
 @pytest.mark.both_engines
