@@ -47,6 +47,14 @@ def test_judge_slip_gives_access_only_to_the_scoring_pages(phone):
     assert "不评的站点" in phone.open("/rounds/1/panel/own")
 
 
+def test_footer_of_a_slip_says_whom_to_ask_instead_of_linking_to_suggestions(phone, lin):
+    pages = phone.open(SHEETS), lin.open(ROUND)
+    assert [("请问组长或党建办" in page, "/suggestions/new" in page) for page in pages] == [
+        (True, False),
+        (False, True),
+    ]
+
+
 def test_scoring_can_be_closed_although_a_guest_judge_has_no_slip(lin, in_db):
     in_db(lambda: short_round(Guest("何佩珊", None)))
     assert "1 名评委没有账号" in lin.open(ROUND)
