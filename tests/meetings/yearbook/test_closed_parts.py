@@ -2,10 +2,12 @@
 
 import pytest
 
+from tests.calendar.helpers import published
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import ready, with_pages
 from tests.support.actions import confirm, reopen, void
 from xiqiao.audit.private_words import WITHHELD, facts_to_show
+from xiqiao.calendar.models import Audience
 
 BOOK = "/meetings/books/4"
 REASON = "半年没有交思想汇报"
@@ -45,3 +47,11 @@ def test_submitted_yearbook_and_reasons_are_closed_with_the_record(visitor, in_d
 @pytest.mark.parametrize("act", ["meeting.reopened", "meeting.voided"])
 def test_audit_log_does_not_show_the_reason(act):
     assert facts_to_show(act, {"reason": REASON}) == {"reason": WITHHELD}
+
+
+def test_plan_omits_events_for_invited_people_and_says_so(visitor, in_db):
+    with in_db:
+        year = published("东一", title="扫地").day.year
+        published("东一", title="约谈某某").audience = Audience.INVITED
+    page = visitor("ji").open(f"{BOOK}/book?year={year}")
+    assert [words in page for words in ("扫地", "约谈某某", "受邀人员的活动不列入")] == [True, False, True]
