@@ -20,7 +20,7 @@ from xiqiao.appraisal.queries import (
 from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE, Stage
 from xiqiao.core.authority import may
 from xiqiao.core.clock import now, today
-from xiqiao.core.fields import TicksField, choices, not_blank, text_field
+from xiqiao.core.fields import ReadByTown, TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ReasonForm, form_view, reason_form
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import render_page
@@ -123,7 +123,7 @@ def _account_label(account: Account) -> str:
 def dismiss(round_id: int, judge_id: int) -> Response:
     round_ = round_for(round_id, "read_panel", "keep_rounds")
     judge = find_or_404(round_.judges, judge_id)
-    form = ReasonForm()
+    form = reason_form(hint=ReadByTown("本轮评委、镇领导、复核人、纪检和审计管理员也看得到，不写病情和家事"))
     return form_view(
         form,
         lambda: dismiss_judge(judge, form.reason.data, by=current_user, at=now()),
