@@ -4,11 +4,13 @@ import pytest
 
 from tests.calendar.helpers import events_of
 from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, doubts, plan_of_clerk, plan_of_office, with_choices
+from tests.imports.staged import staged_rows
 from tests.support.batches import actions, confirmed
 from tests.support.cast import one
 from xiqiao.calendar.guides.actions import guide_of
 from xiqiao.calendar.importing.phones import numbers_in
-from xiqiao.calendar.models import Event
+from xiqiao.calendar.models import Audience, Event, EventState
+from xiqiao.calendar.themes.queries import kind_of
 from xiqiao.core.clock import today
 from xiqiao.imports.batches.preview import count_groups, sheet_findings
 from xiqiao.imports.importers import Action
@@ -80,3 +82,55 @@ def test_several_columns_can_be_the_content_and_an_equal_guide_is_called_unchang
 
 def test_guide_can_be_typed_a_year_ahead(visitor):
     assert f"/guides/{today().year + 1}/{today().month}/edit" in visitor("zhou").open("/calendar/guides").html
+
+
+def warnings_of(batch):
+    return {finding.sheet: finding.sentence for finding in sheet_findings(batch)}
+
+
+@pytest.mark.parametrize("plan", [plan_of_clerk, plan_of_office])
+def test_rows_of_unknown_kind_in_a_mixed_plan_become_drafts(repeat, plan):
+    series = repeat(**FIRST_QUARTER)
+    batch = plan(f"{YEAR}年“三会一课”和党日活动计划\n月份,形式,主题\n1月,支委会,研究处分\n1月,主题党日,送温暖")
+    assert not warnings_of(batch).keys() & {"主题和内容", "月度指引"}
+    confirmed(batch)
+    assert {(event.own_topic, event.content) for event in events_of(series)} == {("", "")}
+    assert (one(Event, title="研究处分").state, guide_of(YEAR, 1)) == (EventState.DRAFT, None)
+
+
+def test_preview_marks_and_counts_only_the_texts_that_everybody_reads_at_once(repeat):
+    _, draft, invited = events_of(repeat(**FIRST_QUARTER))
+    draft.state, draft.published_at = EventState.DRAFT, None
+    invited.audience = Audience.INVITED
+    batch = plan_of_clerk(f"{HEAD}\n1月,暖冬\n2月,读书\n3月,植树")
+    marks = [row.changed["已有的活动"][1].partition("；")[2] for row in staged_rows(batch)]
+    assert marks == ["导入即公开", "", "受邀人员马上看得到"]
+    assert all(words in warnings_of(batch)["主题和内容"] for words in ("1 项", "不登录也看得到"))
+
+
+def test_preview_quotes_the_subjects_that_enter_a_published_committee_meeting(repeat):
+    events_of(repeat(**FIRST_QUARTER))[0].kinds = [kind_of("committee_meeting")]
+    batch = plan_of_clerk(f"{YEAR}年计划\n月份,类别,标题\n1月,支委会,研究处分\n2月,支委会,草稿\n2月,主题党日,读书")
+    assert "马上公开：“研究处分”。" in warnings_of(batch)["支委会"]
+
+
+def test_preview_of_a_revised_plan_advises_withdrawing_the_earlier_import(repeat):
+    repeat(**FIRST_QUARTER)
+    assert "原有的内容" not in warnings_of(confirmed(plan_of_clerk(f"{HEAD},内容\n1月,暖冬,走访")))
+    assert "先撤回上一次导入" in warnings_of(plan_of_clerk(f"{HEAD},内容\n1月,读书,领读"))["原有的内容"]
+
+
+@pytest.mark.parametrize("words", ["晚饭后", "8:30集合，9:00出发", "下午放学后"])
+def test_unreadable_time_keeps_its_words_unless_the_event_has_an_hour(repeat, words):
+    series = repeat(**FIRST_QUARTER)
+    text = f"{YEAR}年计划\n活动名称,日期,时间\n夜校,7月8日,{words}\n主题党日,1月20日,{words}"
+    assert ["不导入" in doubt for doubt in doubts(confirmed(plan_of_clerk(text)))] == [False, True]
+    assert (one(Event, title="夜校").content.replace(",", "，"), events_of(series)[0].content) == (f"时间：{words}", "")
+    assert actions(plan_of_clerk(text)) == [Action.SAME] * 2
+
+
+def test_guide_names_its_readers_and_calls_time_and_place_the_towns_plan(repeat):
+    repeat(**FIRST_QUARTER)
+    batch = confirmed(plan_of_office(f"{HEAD},时间,地点\n1月,暖冬,上午9:00,活动室"))
+    assert "登录的人都看得到" in warnings_of(batch)["月度指引"]
+    assert guide_of(YEAR, 1).acts == "镇里计划的时间：09:00\n镇里计划的地点：活动室"
