@@ -8,6 +8,7 @@ from tests.meetings.ready import ready, with_pages
 from tests.support.actions import confirm, reopen, void
 from xiqiao.audit.private_words import WITHHELD, facts_to_show
 from xiqiao.calendar.models import Audience
+from xiqiao.core.clock import today
 
 BOOK = "/meetings/books/4"
 REASON = "半年没有交思想汇报"
@@ -51,7 +52,7 @@ def test_audit_log_does_not_show_the_reason(act):
 
 def test_plan_omits_events_for_invited_people_and_says_so(visitor, in_db):
     with in_db:
-        year = published("东一", title="扫地").day.year
-        published("东一", title="约谈某某").audience = Audience.INVITED
+        year = published("东一", day=today(), title="扫地").day.year
+        published("东一", day=today(), title="约谈某某").audience = Audience.INVITED
     page = visitor("ji").open(f"{BOOK}/book?year={year}")
     assert [words in page for words in ("扫地", "约谈某某", "受邀人员的活动不列入")] == [True, False, True]
