@@ -96,6 +96,7 @@
     var offer = null;
     var warning = null;
     var isRead = false;
+    var isShared = drafts.waiting.isShared(name);
 
     function rest() { return restored[name] ? restored[name].rest : {}; }
     function hasRest() { return Object.keys(rest()).length > 0; }
@@ -189,11 +190,12 @@
 
     function makeOffer(record) {
       delete restored[name];
-      offered = { at: record.at, values: record.values, labels: record.labels };
+      var next = isShared ? drafts.waiting.behind(record) : null;
+      offered = { at: record.at, values: record.values, labels: record.labels, earlier: next };
       offer = xiqiao.notice('info', '有一份未提交的草稿（' + drafts.time(record.at) + '）', '还没有提交，只存在这台设备上。', [
         xiqiao.button('恢复', function () {
           var typed = snapshot(form);
-          offered = same(typed, shown) ? null : { at: Date.now(), values: typed };
+          offered = same(typed, shown) ? next : { at: Date.now(), values: typed, labels: labels(form), earlier: next, isReplaced: true };
           closeOffer();
           restored[name] = { rest: {}, labels: record.labels, earlier: offered };
           fill(record.values, drafts.unplaced.find(fields(form), record.values));
@@ -202,8 +204,8 @@
         }),
         xiqiao.button('丢弃', function () {
           closeOffer();
-          offered = null;
-          if (same(snapshot(form), shown)) {
+          offered = next;
+          if (!next && same(snapshot(form), shown)) {
             drafts.remove(name).catch(fail);
           } else {
             saveNow();
@@ -222,7 +224,7 @@
       saveNow();
       placeRest();
     });
-    form.addEventListener('submit', save);
+    form.addEventListener('submit', isShared ? saveNow : save); /* An offered draft must not pass for the sent one. */
 
     /* An autosave confirms only the values that were sent. Anything typed during the request is still a draft. */
     form.addEventListener('htmx:beforeRequest', function (event) {
@@ -315,7 +317,7 @@
     var name = element.getAttribute('data-draft-key');
     keepers.forEach(function (keeper) { if (keeper.name === name) keeper.stop(); });
     delete restored[name];
-    drafts.remove(name).catch(function () {});
+    drafts.waiting.finish(name).catch(function () {});
   });
 
   xiqiao.behaviour('draft-saved', function (element) {

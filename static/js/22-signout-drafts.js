@@ -8,10 +8,12 @@
 
   var boxes = 0;
 
+  function allValues(record) { return record ? [record.values].concat(allValues(record.earlier)) : []; }
+
   function asText(records) {
     return records.map(function (record) {
       var lines = ['【' + record.title + '】 ' + xiqiao.drafts.time(record.at)];
-      [record.values, record.earlier ? record.earlier.values : {}].forEach(function (values) {
+      allValues(record).forEach(function (values) {
         Object.keys(values).forEach(function (name) {
           var text = values[name].join('、');
           if (text) lines.push((record.labels[name] || name) + '：' + text);

@@ -135,3 +135,30 @@ def test_autosave_keeps_the_part_of_a_draft_that_was_not_restored(walker, house)
     assert feng.page.evaluate("xiqiao.drafts.mine().then(all => all[0].values.gone)") == ["旧栏目"]
     feng.press("丢弃这部分")
     feng.comes_true(NONE)
+
+
+def test_new_record_keeps_the_drafts_of_other_meetings(walker):
+    def type_minutes(text):
+        feng.page.locator("#text").fill(text)
+        feng.comes_true(f"xiqiao.drafts.mine().then(all => JSON.stringify(all).includes('{text}'))")
+
+    def begin(days_ago):
+        feng.page.locator("#main").get_by_text("支部党员大会", exact=True).click()
+        feng.page.locator("#day").fill(str(ago(days_ago)))
+        feng.press("开始记录")
+        feng.sees("修改原文")
+
+    feng = walker("feng").open("/meetings/new")
+    type_minutes("商量修路")
+    for text in ("商量装灯", "商量种树"):
+        feng.open("/meetings/new").sees("有一份未提交的草稿")
+        type_minutes(text)
+    begin(40)
+    for days_ago, text in ((41, "商量装灯"), (42, "商量修路")):
+        feng.comes_true("xiqiao.drafts.mine().then(all => all[0].isWaiting)")
+        feng.open("/meetings/new").sees("有一份未提交的草稿")
+        type_minutes("打错了")
+        feng.press("恢复")
+        expect(feng.page.locator("#text")).to_have_value(text)
+        begin(days_ago)
+    feng.comes_true(NONE)

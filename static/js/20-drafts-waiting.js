@@ -1,0 +1,22 @@
+/* 记录会议 without an event has one draft name for all meetings of a unit. Drafts that were offered there, and neither
+   restored nor discarded, wait in a chain of `earlier` records. They outlive the saving of another meeting. */
+(() => {
+  'use strict';
+
+  const drafts = window.xiqiao.drafts;
+
+  const isShared = (name) => /^meeting:new:\d*$/.test(name);
+
+  /* Return the draft that waits behind this one. Input that the user replaced with 恢复 does not wait. */
+  const behind = ({ earlier }) => (earlier && earlier.isReplaced ? behind(earlier) : earlier);
+
+  /* Delete the draft of a saved form, and put the next one in its place. `isWaiting` guards that one against a second
+     confirmation of the same press. */
+  const finish = async (name) => {
+    const record = isShared(name) && await drafts.read(name);
+    const next = record && (record.isWaiting ? record : behind(record));
+    return next ? drafts.write({ ...record, earlier: null, ...next, isWaiting: true }) : drafts.remove(name);
+  };
+
+  drafts.waiting = { isShared, behind, finish };
+})();
