@@ -45,3 +45,22 @@ def test_criticism_typed_just_before_the_last_answer_is_asked_about(feng):
     feng.press("都没有，打印送签")
     feng.sees("有不宜让支部以外看到的批评意见吗")
     assert feng.page.evaluate("localStorage.prints") is None
+
+
+def test_sheet_warns_after_back_and_forward_and_after_a_reload(feng):
+    feng.press("都没有，打印送签")
+    feng.comes_true("localStorage.prints === '1'")
+    feng.page.reload()
+    feng.sees_not("已经过时")
+    feng.page.go_back()
+    feng.page.get_by_text("修改原文").click()
+    with feng.page.expect_response(lambda response: "item" in response.url and response.request.method == "POST"):
+        feng.page.locator("#item1-text").fill("修路预算40万元。")
+        feng.page.locator("#item1-text").blur()
+    feng.page.go_forward()
+    feng.sees("已经过时")
+    feng.page.reload()
+    feng.sees("已经过时")
+    feng.step("outdated")
+    feng.press("登记签字并定稿")
+    feng.sees("已定稿")
