@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.matters.telling import enter, load
+from tests.matters.telling import begun, enter, load
 from tests.members.people import assert_refused
 from tests.organisation.helpers import BASIS, branch, change, end
 from tests.support.cast import unit
@@ -11,6 +11,7 @@ from tests.support.log import log_entries
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.matters.handling.papers import form_papers, notice_paper, notice_text
+from xiqiao.matters.models import Track
 from xiqiao.organisation.mergers import why_not_merge
 from xiqiao.organisation.models import UnitForm, UnitKind
 from xiqiao.organisation.queries import states_of
@@ -137,3 +138,11 @@ def test_office_and_village_submit_the_yearbook_of_a_merged_branch(visitor, in_d
         page = person.open(f"{path}?year={ago(1).year}")
         person.submit(page, f"{path}/submission?year={ago(1).year}", status=303)
     visitor("feng").open(path, status=403)
+
+
+def test_cooperative_in_a_community_is_reviewed_by_the_communitys_organisation(edit_path, visitor, in_db):
+    key = in_db(lambda: begun(Track.COOPERATIVE, "东一", listed_as="社4").id)
+    office = visitor("lin")
+    assert "村党组织审议" in office.open(f"/matters/{key}/form")
+    office.fill_in(edit_path, **COMMUNITY)
+    assert "社区党组织审议" in office.open(f"/matters/{key}/form")

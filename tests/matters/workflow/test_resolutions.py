@@ -164,3 +164,35 @@ def test_resolution_of_a_vote_chosen_by_hand_is_shown_before_it_is_stored(visito
 )
 def test_notice_is_signed_only_by_a_cooperative_that_somebody_named(name, short_name, body):
     assert publisher(Unit(kind=UnitKind.COOPERATIVE_BRANCH, name=name, short_name=short_name)) == body
+
+
+def test_notice_and_sheets_warn_of_a_plan_from_the_time_of_a_reopened_record(visitor, in_db):
+    key, record = in_db(lambda: [row.id for row in with_record()])
+    wen, path = visitor("wen"), f"/matters/{key}"
+    wen.fill_in(path, step_url(in_db, key))
+    with in_db:
+        notice_id = next_step(decided(load(key), "", days_ago=0).steps).id
+        reopen(loaded(record), "更正", by=None, at=now())
+    action = step_url(in_db, key)
+    page = wen.fill_in(path, action, where="公开栏", status=422)
+    assert "不是最后议定的方案" in wen.open(f"{path}/form")
+    in_db(lambda: confirm(loaded(record)))
+    assert "不是最后议定的方案" not in wen.open(f"{path}/form")
+    page = wen.submit(page, action, status=422)
+    assert "没有会上议定的“20万”" in page
+    wen.submit(page, action, text="由25万改为二十万", status=303)
+    in_db(lambda: reopen(loaded(record), "更正", by=None, at=now()))
+    assert "不是最后议定的方案" in wen.open(f"{path}/steps/{notice_id}/notice")
+
+
+@pytest.mark.parametrize("correction", ["32万", "2.5万", "5万", ""])
+def test_notice_with_an_amendment_that_was_taken_back_is_questioned(visitor, in_db, correction):
+    key, wen = in_db(lambda: decided(begun(), "", "25万", "", "").id), visitor("wen")
+    path, action = f"/matters/{key}", step_url(in_db, key)
+    draft = wen.open(path).form(action)["fields"]
+    in_db(lambda: taken_back(load(key), "两委商议"))
+    assert wen.open(path).form(step_url(in_db, key))["fields"]["draft_key"] != draft["draft_key"]
+    assert "“两委商议”还没有登记" in wen.open(f"{path}/form")
+    in_db(lambda: decided(load(key), correction))
+    assert "还写着已经撤回的“25万”" in wen.fill_in(path, action, text=draft["text"], where="公开栏", status=422)
+    wen.fill_in(path, action, where="公开栏", status=303)
