@@ -216,3 +216,9 @@ def test_monthly_schedule_text_names_each_day_once_and_lists_undated_events_last
 def test_spare_rows_of_the_sign_in_sheet_never_start_a_second_page(people, spare):
     table = sign_in_paper([("会议", "党员大会")], [("何大",)] * people).blocks[1]
     assert [sum(bool(row[1]) for row in table.rows), len(table.rows)] == [people, people + spare]
+
+
+def test_year_plan_row_names_the_unit_that_holds_most_of_its_days():
+    lines = [replace(single("党日", date(2027, month, 5)), series_id=5) for month in (1, 2, 3)]
+    lines[0].event.unit = Unit(short_name="东二")
+    assert rows_of(*lines) == ["党日 东一 14:30–16:00 祠堂|5|5|5|||||||||"]

@@ -117,7 +117,7 @@ def _row(agenda: Sequence[AgendaLine], year: int, *, is_shared: bool) -> PlanRow
     if is_shared:
         facts = ["单次活动，时间和地点见各月"]
     else:
-        units = largest.event.unit.short_name if largest.event else largest.units.strip()
+        units = _usual_holder(agenda) if largest.event else largest.units.strip()
         facts = [units, _hours_text(largest), largest.place_label]
     is_provisional = any(line.is_provisional and not line.has_open_day for line in agenda)
     if is_provisional:
@@ -130,6 +130,12 @@ def _row(agenda: Sequence[AgendaLine], year: int, *, is_shared: bool) -> PlanRow
         is_own=any(line.own_event for line in agenda),
         is_provisional=is_provisional,
     )
+
+
+def _usual_holder(agenda: Sequence[AgendaLine]) -> str:
+    """Name the unit that holds most of the events. A branch's row may begin with a day at which it is a guest."""
+    names = [line.event.unit.short_name for line in agenda if line.event]
+    return max(names, key=names.count)
 
 
 def _cells_of_shared_row(agenda: Sequence[AgendaLine], year: int) -> list[PlanCell]:
