@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from tests.appraisal.briefings import FILE_NAME, ITEM_NOTE, NOTE, REASON, SELF_SCORE, add_application, two_rounds
+from tests.appraisal.results.helpers import announced, marked_again, upheld
 from tests.appraisal.rounds.helpers import divided, indicator, loaded, loaded_station, office, recused, rubric_made
 from tests.appraisal.short import hand_in
 from tests.rulebook.rules import set_rule
@@ -15,6 +16,7 @@ from tests.support.visitor import Visitor
 from xiqiao.appraisal.objections.earlier_reasons import earlier_reasons
 from xiqiao.appraisal.panel.models import RecusalState
 from xiqiao.appraisal.panel.slips import code_of, issue_slip, valid_slip
+from xiqiao.appraisal.results.queries import valid_set, why_outdated
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.draft_lines import lines_of
 from xiqiao.appraisal.settings import SCORES_OUTSIDE
@@ -150,3 +152,41 @@ def test_only_the_office_removes_a_file_during_scoring_and_can_undo_it(file_url,
     lin.fill_in("/stations/4", removal)
     assert marked_words(judge.open(DAY)) == ALL - {FILE_NAME}
     assert not any(opens(judge, url) for url in (file_url, own_url))
+
+
+def test_reasons_of_a_renamed_item_appear_once_under_its_old_title(file_url, visitor, in_db):
+    with in_db:
+        loaded(1).wording = {3: ("原来的名称", "")}
+        lines = [replace(line, title=f"新{line.title}") for line in lines_of(loaded(1).rubric)]
+        loaded(2).rubric = rubric_made(*lines, name="新表")
+    judge = visitor("judge-a")
+    judge.post("/sheets/4/beginning", status=303)
+    for page in (*map(judge.open, (DAY, "/sheets/4", PRINT)), visitor("feng").open("/stations/4/self-marks")):
+        assert (page.html.count(REASON), f"原来的名称：{REASON}" in page) == (1, True)
+    with in_db:
+        loaded_station(4).unit = unit("西一")
+    assert REASON not in judge.open(DAY)
+
+
+def test_returned_sheet_has_the_application_until_it_is_submitted_again(visitor, in_db):
+    in_db(announced)
+    url, other_url = in_db(lambda: (add_application(1, "3"), add_application(2, "3")))
+    judge = visitor("judge-b")
+    assert not opens(judge, url)
+    in_db(lambda: upheld(1))
+    for path in (DAY, "/sheets/1"):
+        assert marked_words(judge.open(path)) == ALL - {REASON}
+    assert (opens(judge, url), opens(judge, other_url), marked_words(judge.open("/sheets/2"))) == (True, False, set())
+    in_db(lambda: marked_again("judge-b"))
+    assert not any(marked_words(judge.open(path)) for path in (DAY, "/sheets/1"))
+    assert (opens(judge, url), opens(visitor("judge-c"), url)) == (False, True)
+
+
+def test_office_removes_a_file_after_scoring_and_the_results_stay(visitor, in_db):
+    in_db(announced)
+    url = in_db(lambda: add_application(1)).replace("/sheets/", "/stations/")
+    assert opens(visitor("judge-b"), url)
+    visitor("feng").post(f"{url}/removal", status=409)
+    visitor("lin").fill_in("/stations/1", f"{url}/removal")
+    assert not opens(visitor("judge-b"), url)
+    assert not in_db(lambda: why_outdated(valid_set(loaded(1))))

@@ -23,14 +23,16 @@ def test_station_displaced_from_the_quota_is_notified_of_its_amended_star(in_db,
     def assert_waiting():
         page = jie.open("/stations/2/star")
         assert "★★★★★ 五星 93.50 分 注意 结果有变动，星级等更正公告" in page.words, "no new reason beside the old star"
-        assert "星级等更正公告" in feng.open("/stations/1/star")
+        own_page = feng.open("/stations/1/star")
+        assert "98.50 分 注意 结果有变动，星级等更正公告" in own_page.words, "the score does not go back"
+        assert "现在得分 98.50，星级待定。" in own_page
+        assert not any(words in own_page for words in (MINUTE, "会上的理由")), "the new decision is not public yet"
         assert "星级有更正" not in jie.open("/"), "nothing is published yet"
 
     assert_waiting()
-    assert "现在得分 98.50，星级待定。" in feng.open("/stations/1/star")
     with in_db:
         for key, star in ((1, 5), (2, 4)):
-            decide_star(loaded_station(key), star, minute=MINUTE, **office())
+            decide_star(loaded_station(key), star, reason="会上的理由", minute=MINUTE, **office())
     assert_waiting()
     with in_db:
         amendment = prepare_amendment(loaded(1), {1: "异议成立", 2: "名额已满"}, MINUTE, today(), **office())

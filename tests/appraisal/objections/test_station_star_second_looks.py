@@ -11,6 +11,7 @@ from tests.appraisal.results.helpers import (
 )
 from tests.appraisal.rounds.helpers import JUDGES, indicator, loaded, loaded_station, office, recused, refused
 from tests.appraisal.stars.helpers import STAR, object_
+from xiqiao.appraisal.objections.actions import object_for_station
 from xiqiao.appraisal.objections.indicator_lines import reasons_of
 from xiqiao.appraisal.objections.queries import whole_objections
 from xiqiao.appraisal.objections.second_looks import returned_sheets, sheets_to_return
@@ -144,3 +145,16 @@ def test_changing_an_answer_to_dismissed_cancels_the_second_look(visitor, notice
     assert "有人刚刚改过" in lin.submit(old_page, mended, reason="写错", status=409), "only the outcome differs"
     assert "异议成立，请重看" not in judge.open("/")
     assert in_db(lambda: len(submitted_sheets(1))) == 5, "one judge had decided anew"
+
+
+def test_second_item_waits_for_the_judges_and_offers_no_return_until_then(visitor, notice_up, in_db):
+    in_db(lambda: (upheld(1), upheld(1, "1")))
+    page = visitor("lin").open(STAR)
+    assert ("要等评委交回" in page, "另一个人" in page, "/second-looks/2" in page.html) == (True, False, False)
+    in_db(lambda: marked_again("judge-b"))
+    assert "/second-looks/2" in visitor("lin").open(STAR).html
+
+
+def test_answer_hint_says_that_only_a_second_look_changes_a_reason(visitor, notice_up, in_db):
+    in_db(lambda: object_for_station(loaded_station(1), indicator(loaded(1), "3"), "原因不对", **office("feng")))
+    assert "只有请评委重看才能改" in visitor("lin").open(STAR)

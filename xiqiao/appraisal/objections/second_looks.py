@@ -39,7 +39,8 @@ def answer_readers_text(objection: Objection) -> str:
         return ""
     if objection.recount_since and returned_sheets(objection):
         return "已经退回的评分表上，评委看到的仍是原来的答复；不写异议人的姓名"
-    return "请评委重看的，评委看得到答复；不写异议人的姓名"
+    next_round = "，否则下一轮的评委还会看到" if objection.round.briefs_judges else ""
+    return f"请评委重看的，评委看得到答复；不写异议人的姓名。扣分原因写错的，只有请评委重看才能改{next_round}"
 
 
 def sheets_to_return(objection: Objection) -> Sequence[ScoreSheet]:
@@ -59,6 +60,16 @@ def sheets_to_return(objection: Objection) -> Sequence[ScoreSheet]:
         ScoreSheet.judge_id.not_in(asked_judge_ids),
     )
     return db.session.scalars(query.order_by(ScoreSheet.judge_id)).all()
+
+
+def are_with_judges(sheets: Sequence[ScoreSheet]) -> bool:
+    """Return whether all these sheets are open, so that nobody can return them yet."""
+    return all(sheet.is_draft for sheet in sheets)
+
+
+def return_advice(sheets: Sequence[ScoreSheet]) -> str:
+    """Say how the `sheets_to_return` get to their judges."""
+    return "要等评委交回以后再退回" if are_with_judges(sheets) else "等评委交回以后，或者由另一个人退回"
 
 
 def former_judges_text(objection: Objection) -> str:

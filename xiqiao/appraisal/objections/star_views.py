@@ -17,7 +17,13 @@ from xiqiao.appraisal.objections.actions import note_answers_read, object_for_st
 from xiqiao.appraisal.objections.objectors import objector_text
 from xiqiao.appraisal.objections.queries import is_to_correct, objections_about, own_objections
 from xiqiao.appraisal.objections.score_parts import score_parts, sum_note
-from xiqiao.appraisal.objections.second_looks import answer_readers_text, is_for_second_look, sheets_to_return
+from xiqiao.appraisal.objections.second_looks import (
+    answer_readers_text,
+    are_with_judges,
+    is_for_second_look,
+    return_advice,
+    sheets_to_return,
+)
 from xiqiao.appraisal.objections.station_star import amendments_about, earlier_means, explained_star, objection_address
 from xiqiao.appraisal.queries import station_for
 from xiqiao.appraisal.results.models import Objection
@@ -92,6 +98,8 @@ def star_page(station: Station, *, open_at: str, form: Form | None = None) -> Re
         may_read_all=may_read_all,
         may_keep=may_keep,
         answer_readers_text=answer_readers_text,
+        are_with_judges=are_with_judges,
+        return_advice=return_advice,
         objector_text=partial(objector_text, reader_id=current_user.id, may_keep=may_keep),
         earlier=earlier,
         earlier_means=earlier_means(earlier, explained.lines, may_read_all=may_read_all) if earlier else {},

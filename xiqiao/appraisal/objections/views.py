@@ -23,6 +23,7 @@ from xiqiao.appraisal.objections.second_looks import (
     answer_readers_text,
     former_judges_text,
     is_for_second_look,
+    return_advice,
     return_sheets,
     sheets_to_return,
 )
@@ -177,7 +178,7 @@ def answer(round_id: int, objection_id: int) -> Response:
     if not form.validate_and_run(save_answer, objection):
         return star_page(station_for(objection.station_id, "read_derivation"), open_at=f"o{objection_id}", form=form)
     if remaining := sheets_to_return(objection):
-        flash_message(f"已答复。还有 {len(remaining)} 张评分表没有退回，等评委交回以后，或者由另一个人退回。")
+        flash_message(f"已答复。还有 {len(remaining)} 张评分表没有退回，{return_advice(remaining)}。")
     elif is_for_second_look(objection):
         flash_message("已答复，评分表已退给评委，只打开这一项。")
     elif objection.recount_since and objection.marked_indicator:
@@ -257,9 +258,8 @@ def return_remaining_sheets(round_id: int, objection_id: int) -> Response:
         require("keep_objections", round_)
     objection = one_or_404(upheld_objections_of(round_), objection_id)
     return_sheets(objection, by=current_user, at=now())
-    remaining_count = len(sheets_to_return(objection))
-    if remaining_count:
-        flash_message(f"还有 {remaining_count} 张，等评委交回以后，或者由另一个人退回。")
+    if remaining := sheets_to_return(objection):
+        flash_message(f"还有 {len(remaining)} 张，{return_advice(remaining)}。")
     else:
         flash_message("已退回，只打开这一项。")
     return redirect_to("progress.show", round_id=round_id)

@@ -128,8 +128,11 @@ def may_fill_in(station: Station) -> bool:
 
 
 def may_withdraw_files(station: Station) -> bool:
-    """Return whether the signed-in person may remove a wrong upload although the application is settled."""
-    return station.round.switches.scores and bool(may("screen_station", station))
+    """Return whether the signed-in person may remove a wrong upload although the application is settled.
+
+    Judges with accounts can open the files of a participating station in every stage.
+    """
+    return (station.is_qualified or station.round.switches.scores) and bool(may("screen_station", station))
 
 
 def refuse_settled_application(station: Station) -> None:
