@@ -49,6 +49,7 @@ def test_criticism_typed_just_before_the_last_answer_is_asked_about(feng):
 
 def test_sheet_warns_after_back_and_forward_and_after_a_reload(feng):
     feng.press("都没有，打印送签")
+    feng.arrives("打印会议记录")
     feng.comes_true("localStorage.prints === '1'")
     feng.page.reload()
     feng.sees_not("已经过时")
