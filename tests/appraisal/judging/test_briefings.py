@@ -190,3 +190,21 @@ def test_office_removes_a_file_after_scoring_and_the_results_stay(visitor, in_db
     visitor("lin").fill_in("/stations/1", f"{url}/removal")
     assert not opens(visitor("judge-b"), url)
     assert not in_db(lambda: why_outdated(valid_set(loaded(1))))
+
+
+def test_public_server_sends_only_the_words_for_a_second_look(app, settings, in_db, monkeypatch):
+    monkeypatch.setitem(app.config, "PUBLIC_URL", "https://huodong.example")
+    server = engines.test_app(replace(settings, public=True, public_url="https://huodong.example"))
+    in_db(announced)
+    url = in_db(lambda: add_application(1, "3"))
+    with in_db:
+        set_rule(SCORES_OUTSIDE, True)
+        upheld(1)
+        round_ = loaded(1)
+        issue_slip(round_.judges[0], **office("judge-a"))
+        code = code_of(valid_slip(round_.judges[0]))
+    phone = Visitor(server)
+    phone.fill_in(f"/judge-slips/{code}")
+    assert (marked_words(phone.open(DAY)), opens(phone, url)) == ({NOTE, ITEM_NOTE}, False)
+    with server.app_context():
+        db.engine.dispose()

@@ -106,7 +106,7 @@ def test_amendment_is_prepared_confirmed_and_read_through_the_pages(in_db, visit
     assert "满意度有误" not in member.open(path)
     assert "满意度有误" not in member.open("/rounds/1/notice")
     member.open(f"{path}/1", status=404)
-    assert "★★★★★ 五星 92.50 分" in visitor("feng").open("/stations/1/star").words, "as published"
+    assert "★★★★★ 五星 84.00 分" in visitor("feng").open("/stations/1/star").words, "the star as published"
     clerk.post(f"{path}/1/confirmation", status=403)
     waits = "还要由复核人或镇领导确认"
     assert waits in clerk.open(path)

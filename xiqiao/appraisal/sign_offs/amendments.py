@@ -7,7 +7,7 @@ period for the amended stations, which must end before 定级.
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 
-from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.notices.actions import (
     letter_paper,
     notice_documents,
@@ -18,8 +18,17 @@ from xiqiao.appraisal.notices.actions import (
 )
 from xiqiao.appraisal.notices.queries import amendments_of, end_of_notice, published_notice, unpublished_stars
 from xiqiao.appraisal.notices.star_labels import amended_star_text
-from xiqiao.appraisal.results.models import AmendedStar, Amendment, PublicationKind
-from xiqiao.appraisal.results.queries import required_set
+from xiqiao.appraisal.results.models import (
+    AmendedStar,
+    Amendment,
+    Decision,
+    Publication,
+    PublicationKind,
+    Result,
+    ResultSet,
+)
+from xiqiao.appraisal.results.queries import required_set, results_of, valid_set
+from xiqiao.appraisal.results.review import decisions_of, is_valid_for
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import CONTACT
 from xiqiao.appraisal.sign_offs.actions import sign_first, sign_second
@@ -31,6 +40,7 @@ from xiqiao.core.db import db
 from xiqiao.core.display import formatting as text
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.core.papers.blocks import Paper, paragraph
+from xiqiao.core.storage.cache import cached
 from xiqiao.rulebook.queries import in_force
 
 
@@ -38,6 +48,17 @@ def waiting_amendment(round_id: int) -> Amendment | None:
     """Return the last amendment if nobody has confirmed it yet."""
     last = next(reversed(amendments_of(round_id)), None)
     return last if last and last.published_at is None else None
+
+
+@cached(Round, Station, ResultSet, Result, Decision, Publication, Amendment, AmendedStar)  # files never change
+def changed_star_counts(round_id: int) -> tuple[int, int]:
+    """Count the stars that new results have voided, and those that were decided anew but are not published."""
+    round_ = db.session.get_one(Round, round_id)
+    result_set = valid_set(round_)
+    results = results_of(result_set.id) if result_set else ()
+    decisions = decisions_of(round_id)
+    voided = [result for result in results if not is_valid_for(decisions.get(result.station_id), result)]
+    return len(voided), len(unpublished_stars(round_))
 
 
 def amendment_blockers(round_: Round) -> Sequence[Blocker]:
