@@ -2,7 +2,9 @@
 
 from tests.appraisal.rounds.helpers import application_given, loaded, loaded_station
 from tests.support import policy
-from xiqiao.appraisal.models import Judge, Round
+from tests.support.cast import unit
+from xiqiao.appraisal.models import Judge, Round, Station
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
 TABLE = """
@@ -29,6 +31,9 @@ read_practice@round       .    o   o    .  .   .   .     .  .     .   .   .    o
 read_readings@round       .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 read_readings@led-by-gu   .    o   o    .  .   .   .     .  .     .   .   .    o  .    .
 declare_recusal@gu        .    .   .    .  .   .   .     .  .     .   .   .    o  .    .
+declare_recusal@gu-left   .    .   .    .  .   .   .     .  .     .   .   .    .  .    .
+read_panel@left-by-gu     o    o   o    o  .   .   .     o  .     .   .   .    .  .    .
+review_station@village's  .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
 declare_recusal@other     .    .   .    .  .   .   .     .  .     .   .   .    .  .    .
 """
 
@@ -47,6 +52,9 @@ def test_panel_permissions_match_the_policy_table(person):
         "of-others": lambda: (loaded(station.round_id),),
         "led-by-gu": lambda: (seated(is_chair=True),),
         "gu": lambda: (Judge(account_id=person("gu").id),),
+        "gu-left": lambda: (Judge(account_id=person("gu").id, left_at=now()),),
+        "left-by-gu": lambda: (Round(judges=[Judge(account_id=person("gu").id, left_at=now())]),),
+        "village's": lambda: (Station(unit=unit("樵东村")),),
         "other": lambda: (loaded(station.round_id).judges[0],),
     }
     with db.session.no_autoflush:

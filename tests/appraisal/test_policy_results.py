@@ -9,6 +9,7 @@ from tests.appraisal.results.helpers import announced, closed
 from tests.appraisal.rounds.helpers import scoring
 from tests.support import policy
 from xiqiao.core.authority import verdict
+from xiqiao.core.clock import today
 
 TABLE = """
                            chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
@@ -17,6 +18,7 @@ read_results@closed        o    o   o    o  .   .   .     o  .     .   .   .    
 read_derivation@own-scored .    .   .    .  .   .   .     .  .     .   .   .    .  .    .
 read_derivation@own-closed o    o   o    o  .   .   .     o  .     .   .   .    .  .    .
 read_derivation@own-public o    o   o    o  .   .   .     o  o     o   .   o    .  .    .
+read_derivation@own-signed o    o   o    o  .   .   .     o  o     o   .   o    .  .    .
 read_stars@closed          .    .   .    .  .   .   .     .  .     .   .   .    .  .    .
 read_stars@public          o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
 keep_review@closed         .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
@@ -30,7 +32,15 @@ stop_round@closed          o    .   .    o  .   .   .     .  .     .   .   .    
 object_for_station@own-public .  .   .    .  .   .   .     .  o     o   .   o    .  .    .
 keep_objections@public     .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 """
-MADE = {"scored": lambda: scoring("东一"), "closed": closed, "public": announced}
+
+
+def signed():
+    round_, stations = closed()
+    round_.signed_on, round_.signed_by_name = today(), "林素芬"
+    return round_, stations
+
+
+MADE = {"scored": lambda: scoring("东一"), "closed": closed, "signed": signed, "public": announced}
 
 
 @pytest.mark.parametrize("stage", MADE)

@@ -97,6 +97,12 @@ def test_calendar_permissions_match_the_policy_table(things, person):
     policy.check(TABLE, things, person)
 
 
+def test_host_answers_for_a_lecturer_who_is_a_member_without_an_account(person):
+    lecturer = lecturer_named("程晓岚")
+    lecturer.member_id = member("罗耀祥").id
+    assert verdict("answer_lecture", person("jie"), loaded(plan_event(drawn_up("西一", lecturer=lecturer)).id))
+
+
 def test_author_of_a_bulk_action_can_manage_it_until_their_role_ends(person):
     act, jie = act_begun(), person("jie")
     act.by_id = jie.id

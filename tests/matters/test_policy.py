@@ -1,5 +1,7 @@
 """Who reports, reads and handles matters: each cell by hand."""
 
+from types import SimpleNamespace
+
 from tests.matters.telling import accepted, done, dropped, planned, reported
 from tests.organisation.helpers import BASIS
 from tests.support import policy
@@ -29,6 +31,7 @@ handle_matter@of-branch    .    o   o    .  .   .   .     .  o     o   .   .    
 handle_matter@to-town      .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 drop_matter@project        .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 drop_matter@of-branch      .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
+drop_matter@objected       .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 rename_matter@project      .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 rename_matter@of-branch    .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
 read_reporter@of-branch    .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
@@ -37,6 +40,7 @@ handle_matter@at-branch    .    o   o    .  .   .   .     .  o     o   .   o    
 read_matter@elsewhere      o    o   o    o  .   .   .     o  o     o   o   o    .  .    .
 read_reporter@to-town      .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 read_matter_files@of-branch .   o   o    .  .   .   .     .  o     o   .   .    .  .    .
+read_matter_files@shown    o    o   o    o  .   .   .     o  o     o   .   o    .  .    .
 read_matter_files@project  o    o   o    o  .   .   .     o  o     o   .   o    .  .    .
 """
 
@@ -45,7 +49,11 @@ def test_matter_permissions_match_the_expected_table(context, person):
     of_branch = reported()  # its village holds it
     to_town = reported(text="账目没有公开", is_direct=True)
     project = planned()  # of the town, for which 樵东村 is responsible
+    shown = reported()
+    shown.report.shows_files = True
     things = {
+        "shown": lambda: (shown,),
+        "objected": lambda: (SimpleNamespace(responsible=None, is_objected_to=True, holder=unit("樵东村")),),
         "project": lambda: (project,),
         "branch": lambda: (unit("东一"),),
         "of-branch": lambda: (of_branch,),

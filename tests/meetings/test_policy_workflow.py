@@ -4,12 +4,20 @@ wen took the chair in 东一 (where he is a member) and is secretary of 樵东�
 recorder of 东一; hebo and mai stand on its roll; jie is secretary of the other village, ji inspects, gu judges.
 """
 
+from datetime import timedelta
+
 import pytest
 
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import finalised, ready
 from tests.support import policy
+from tests.support.actions import confirm, reopen
+from tests.support.cast import unit
+from tests.support.days import ago
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.meetings.queries import visible_meetings
+from xiqiao.organisation.models import Ending
 
 TABLE = """
                             chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
@@ -47,3 +55,38 @@ def things(context):
 
 def test_workflow_permissions_match_the_policy_table(things, person):
     policy.check(TABLE, things, person)
+
+
+#: 东一 has merged into 西一. Its staff keep only the records that were open then (docs/rules.md, "Who reads what").
+AFTER_A_MERGER = """
+                                wen jie
+record_meeting_at@unit          o   o
+keep_meeting@open               o   o
+confirm_meeting@open            o   o
+keep_meeting@final-later        o   o
+keep_meeting@reopened-before    o   o
+keep_meeting@final              o   .
+keep_meeting@reopened-later     o   .
+"""
+
+
+def test_permissions_after_a_merger_match_the_policy_table(context, person):
+    before = now() - timedelta(days=5)
+    names = ("open", "final-later", "reopened-before", "final", "reopened-later")
+    keys = {name: ready("东一", day=ago(10)).id for name in names}
+    for name in names[1:]:
+        confirm(loaded(keys[name]), at=now() if name == "final-later" else before)
+    reopen(loaded(keys["reopened-before"]), "记错了", at=before)
+    reopen(loaded(keys["reopened-later"]), "记错了")
+    merged, successor = unit("东一"), unit("西一")
+    merged.ended_on, merged.ending, merged.ending_basis, merged.successor_id = (
+        ago(2),
+        Ending.MERGED,
+        "批复",
+        successor.id,
+    )
+    db.session.commit()
+    things = {name: lambda key=key: (loaded(key),) for name, key in keys.items()}
+    policy.check(AFTER_A_MERGER, things | {"unit": lambda: (merged,)}, person)
+    listed = {meeting.id for meeting in db.session.scalars(visible_meetings(person("jie")))}
+    assert listed == {keys[name] for name in names[:3]}

@@ -37,6 +37,7 @@ CASES = [
     ("moved out today", (here(until="2026-06-14"), here("2026-06-15", unit=OTHER), joined(), confirmed()), "...", "2026年6月15日起转出", "支部工作条例"),
     ("moved out a year ago is still named", (here(until="2025-06-15"), joined(), confirmed()), "...", "转出", "KEPT_ON_ROLL"),
     ("moved out longer ago is not", (here(until="2025-06-14"), joined(), confirmed()), "x", "", "KEPT_ON_ROLL"),
+    ("left another branch", (here(until="2026-03-01", unit=OTHER), joined(), confirmed()), "x", "", "never belonged here"),
     ("left twice", (here(until="2026-03-01"), here("2026-04-01", "2026-05-01")), "...", "5月2日起转出", "the last time"),
     ("came back", (here(until="2026-03-01"), here("2026-03-02", "2026-05-01", OTHER), here("2026-05-02"), joined(), confirmed()), "ooo", "", "支部工作条例"),
     # -- end of membership
@@ -227,3 +228,25 @@ def test_member_left_out_of_the_quorum_still_belongs_to_the_branch_and_may_vote(
         (True, True, True),
         (True, True, False),
     ]
+
+
+# docs/rules.md#members-left-out
+@pytest.mark.parametrize(
+    ("exclusions", "marks", "reason"),
+    [
+        ([], "ooo", ""),
+        ([left_out(approval="")], "oo.", "本次大会在选举前通过"),
+        ([left_out(consent="", approval="")], "ooo", "缺上级党组织同意"),
+        ([Decided(**vars(left_out(consent="", approval="")), consent_on=DAY)], "oo.", "本次大会在选举前通过"),
+        ([Decided(**vars(left_out(approval="")), approval_on=DAY)], "oo.", "本次大会在选举前通过"),
+        ([left_out(scope=LeftOutScope.EVERY_MEETING)], "...", "党员大会不计入应到"),
+    ],
+)
+def test_meeting_leaves_a_member_out_of_its_election_only_with_consent_from_above(exclusions, marks, reason):
+    line = line_of((*FULL, *exclusions), at_meeting=True, is_left_out_here=True)
+    assert (marks_of(line), [reason in text for text in line.reasons]) == (marks, [True] * len(exclusions))
+
+
+def test_withdrawn_entry_that_began_on_the_day_itself_is_shown_as_corrected():
+    withdrawn = replace(here("2026-06-15"), superseded_at=datetime(2026, 7, 1, tzinfo=UTC))
+    assert line_of([withdrawn]).is_corrected

@@ -9,8 +9,9 @@ from tests.meetings.votes.helpers import RULES, field_refusal
 from xiqiao.meetings.attendance.models import Attendance, Presence
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.votes.results import has_attendance_changed
-from xiqiao.meetings.votes.rolls import VotingRoll, voting_roll, voting_roll_requiring_time
+from xiqiao.meetings.votes.rolls import VotingRoll, left_out_people, voting_roll, voting_roll_requiring_time
 from xiqiao.meetings.votes.rules import DecisionRule
+from xiqiao.members.rolls import RollStanding
 
 #: Whether somebody counts in 应到, has a vote, and may elect.
 FULL, PROBATIONARY, HOSTED = (True, True, True), (True, False, False), (False, False, False)
@@ -81,3 +82,16 @@ def test_vote_detects_only_attendance_changes_that_matter_under_its_rule(lines, 
     roll = voting_roll([line(1), line(2, PROBATIONARY), ABSENTEE], rule, 1200)
     vote = Vote(rule=DecisionRule("", "", rule.lines, date.min, "").as_json(), roll=roll.as_json(), minute=1200)
     assert has_attendance_changed(vote, SimpleNamespace(attendance=lines)) is has_changed
+
+
+def test_late_arrival_counts_at_a_vote_with_a_later_time():
+    roll = voting_roll_requiring_time([line(1, arrived_minute=1215)], RULES["resolution"], 1220)
+    assert roll.present == ((1, "党员1"),)
+
+
+@pytest.mark.parametrize(("decision", "numbers"), [("election", [2, 3]), ("resolution", [3]), ("villagers", [])])
+def test_people_who_are_left_out_do_not_include_those_who_lost_their_vote(decision, numbers):
+    under_discipline, out_of_elections, out_of_all = (True, False, False), (True, True, False), (False, False, False)
+    all_rights = (FULL, under_discipline, out_of_elections, out_of_all)
+    lines = [line(number, rights, standing=RollStanding.FULL) for number, rights in enumerate(all_rights)]
+    assert [person.member_id for person in left_out_people(lines, RULES[decision])] == numbers

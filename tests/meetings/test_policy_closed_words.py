@@ -1,0 +1,110 @@
+"""Who reads the closed words and the files of a draft (docs/rules.md, "Records" and "Who reads what").
+
+liang is the reviewer of 樵东村, and feng the recorder of 东一 in it. jie is the secretary of another village.
+"""
+
+from datetime import date
+
+import pytest
+from sqlalchemy import select
+
+from tests.meetings.helpers import committed, kinds_of, loaded, started
+from tests.meetings.ready import a_vote, finalised, page_called
+from tests.support import policy
+from tests.support.actions import reopen, void
+from tests.support.cast import account, person
+from xiqiao.core.authority import verdict
+from xiqiao.core.clock import now
+from xiqiao.core.db import db
+from xiqiao.meetings.attachments.actions import add_files
+from xiqiao.meetings.models import CRITICISM, Meeting
+from xiqiao.meetings.policy import forget_other_writers, is_sole_writer, is_vote_on_criticism, years_to_choose
+
+TABLE = """
+                                        zhou feng liang jie ji
+read_criticism@liangs                   o    o    o     .   .
+read_criticism@liangs-photograph        o    o    o     .   .
+read_criticism@fengs-open-item          o    o    o     .   .
+read_criticism@fengs-empty-item         o    o    o     .   .
+read_criticism@nothing-of-liang         o    o    .     .   .
+read_criticism@fengs-text               o    o    .     .   .
+read_criticism@fengs-points             o    o    .     .   .
+read_criticism@fengs-decision           o    o    .     .   .
+read_criticism@fengs-photograph         o    o    .     .   .
+read_criticism@of-a-stranger            o    o    .     .   .
+read_criticism@void                     o    o    .     .   .
+read_criticism@reopened                 o    o    .     .   .
+read_meeting_files@unanswered           o    o    .     .   .
+read_meeting_files@unanswered-of-liang  o    o    o     .   .
+read_meeting_files@answered             o    o    o     .   o
+"""
+
+
+def draft(first="liang", second="liang", file_by="", **second_item):
+    """Return a draft with two closed items of these writers, both empty unless `second_item` says otherwise."""
+    meeting = started(headings=["一", "二"])
+    for item, login in zip(meeting.sitting.items, (first, second), strict=True):
+        item.is_criticism, item.writer_id = True, account(login).id
+    for name, value in second_item.items():
+        setattr(meeting.sitting.items[1], name, value)
+    return with_file(meeting, file_by) if file_by else committed(meeting)
+
+
+def started_unanswered():
+    meeting = started()
+    meeting.ask_again(CRITICISM)
+    return meeting
+
+
+def with_file(meeting, login):
+    add_files(meeting, [page_called(f"{meeting.id}.jpg")], by=account(login), at=now())
+    return committed(meeting)
+
+
+def test_closed_words_and_files_of_drafts_match_the_policy_table(context):
+    reopened = finalised("东一")
+    reopen(reopened, "记错了")
+    reopened.sitting.items[0].is_criticism, reopened.sitting.items[0].writer_id = True, account("liang").id
+    made = {
+        "reopened": committed(reopened),
+        "liangs": draft(text="批评"),
+        "liangs-photograph": draft("feng", "feng", file_by="liang"),
+        "fengs-open-item": draft(second="feng", text="学习", is_criticism=False),
+        "fengs-empty-item": draft(second="feng"),
+        "nothing-of-liang": draft("feng", "feng"),
+        **{f"fengs-{name}": draft(second="feng", **{name: "批评"}) for name in ("text", "points", "decision")},
+        "fengs-photograph": draft(file_by="feng"),
+        "of-a-stranger": draft("jie", "jie"),
+        "void": draft(),
+        "unanswered": with_file(started_unanswered(), "feng"),
+        "unanswered-of-liang": with_file(started_unanswered(), "liang"),
+        "answered": with_file(started_unanswered(), "feng"),
+    }
+    made["answered"].note_answers(CRITICISM)
+    void(loaded(made["void"].id), "重复")
+    policy.check(TABLE, {name: lambda key=meeting.id: (loaded(key),) for name, meeting in made.items()}, person)
+    for reader in map(person, ("liang", "jie")):  # the search asks in SQL alone
+        allowed = {meeting.id for meeting in made.values() if verdict("read_criticism", reader, loaded(meeting.id))}
+        assert set(db.session.scalars(select(Meeting.id).where(is_sole_writer(reader)))) == allowed
+
+
+@pytest.mark.parametrize(("login", "is_still_hers"), [("liang", True), ("feng", False)])
+def test_closed_words_of_another_person_end_the_right_of_the_writer(context, login, is_still_hers):
+    meeting, other = draft(is_criticism=False), draft()
+    forget_other_writers(meeting, account(login))
+    writers = [item.writer_id for key in (meeting.id, other.id) for item in loaded(key).sitting.items]
+    assert [writer == account("liang").id for writer in writers] == [is_still_hers, True, True, True]
+
+
+def test_vote_is_on_criticism_only_if_its_own_item_is(context):
+    meeting = draft(is_criticism=False)
+    assert [is_vote_on_criticism(a_vote(item_id=item.id), meeting) for item in meeting.sitting.items] == [True, False]
+
+
+def test_only_a_review_in_the_first_quarter_may_count_for_the_year_before(context):
+    for kind, day, years in (
+        ("life_meeting", date(2027, 3, 31), (2026, 2027)),
+        ("life_meeting", date(2027, 4, 1), ()),
+        ("party_day", date(2027, 3, 31), ()),
+    ):
+        assert years_to_choose(kinds_of(kind), day) == years, (kind, day)
