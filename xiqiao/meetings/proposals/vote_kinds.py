@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.proposals.votes import NAMED_DECISIONS, decision_key_of
-from xiqiao.meetings.reading.marks import names_in
+from xiqiao.meetings.reading.marks import whole_names_in
 from xiqiao.meetings.reading.votes import VoteReading
 from xiqiao.meetings.votes.assessments import probationary_members
 from xiqiao.meetings.votes.notation import Body
@@ -58,5 +58,6 @@ def read_as(meeting: Meeting, reading: VoteReading, decision_key: str, *, text: 
 
 def _probationer_in(meeting: Meeting, text: str) -> str:
     """Return the only 预备党员 of the roll whom the text names; "" for none or several."""
-    names = names_in(text, [line.name for line in probationary_members(meeting.attendance)])
+    named = whole_names_in(text, [line.name for line in meeting.attendance])
+    names = [line.name for line in probationary_members(meeting.attendance) if line.name in named]
     return names[0] if len(names) == 1 else ""
