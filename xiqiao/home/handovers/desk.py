@@ -1,16 +1,16 @@
 """Desk lines about 交接: handovers that are open, done or still needed."""
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 from typing import NamedTuple
 
 from flask import url_for
-from sqlalchemy import Select
+from sqlalchemy import Select, select
 
 from xiqiao.accounts.grants.role_differences import differences
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.core.authority import Person, holds_any, verdict
-from xiqiao.core.clock import today
+from xiqiao.core.clock import start_of_day, today
 from xiqiao.core.db import db
 from xiqiao.core.desk import TodoItem, TodoSource, administration_todo
 from xiqiao.core.display.formatting import day, first_five, one_or_many
@@ -18,9 +18,13 @@ from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.cache import cached
 from xiqiao.home.handovers.handover import Handover
 from xiqiao.home.handovers.queries import open_handovers, undoable_handovers
+from xiqiao.home.handovers.remainders import ids_left_to_office
 from xiqiao.members.models import Fact, Member, Post
 from xiqiao.organisation.models import Unit
 from xiqiao.rulebook.models import RuleRow
+
+#: The reminder ends by itself, since the leaver may rightly keep the tasks of another unit.
+_LEFT_TASKS_SHOWN_FOR = timedelta(days=30)
 
 
 def _done_handover_lines(account: Account) -> Iterator[TodoItem]:
@@ -71,6 +75,25 @@ def _open_handover_lines(account: Account) -> Iterator[TodoItem]:
             )
 
 
+def _recent_handovers(_account: Person, on: date) -> Select[Handover]:
+    is_recent = Handover.done_at >= start_of_day(on - _LEFT_TASKS_SHOWN_FOR)
+    return select(Handover).where(is_recent, Handover.withdrawn_at.is_(None))
+
+
+def _left_task_lines(account: Account) -> Iterator[TodoItem]:
+    """Yield a line for each leaver with tasks that the sender of the handover could not hand on."""
+    handovers = db.session.scalars(_recent_handovers(account, today()).order_by(Handover.id))
+    for handover in {row.member_id: row for row in handovers if row.task_ways}.values():
+        if task_ids := ids_left_to_office(handover, handover.task_ways):
+            yield administration_todo(
+                f"{handover.name}还有 {len(task_ids)} 项会议任务未交接",
+                detail=f"{handover.sent_by_name}办交接时无权查看，留给党建办",
+                action="办理交接",
+                url=url_for("handover.new", member_id=handover.member_id),
+                due=today(),
+            )
+
+
 class DifferenceLine(NamedTuple):
     """Plain data of a `RoleDifference`, for the cache."""
 
@@ -117,5 +140,6 @@ def _difference_lines(account: Account) -> Iterator[TodoItem]:
 TODO_SOURCES = (
     TodoSource(_done_handover_lines, query=undoable_handovers),
     TodoSource(_open_handover_lines, roles=(*LOCAL, *OFFICE, "security_admin"), query=_handovers_to_watch),
+    TodoSource(_left_task_lines, roles=OFFICE, query=_recent_handovers),
     TodoSource(_difference_lines, roles=(*OFFICE, "security_admin")),
 )
