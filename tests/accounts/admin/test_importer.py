@@ -38,3 +38,11 @@ def test_account_import_cannot_be_undone_once_an_account_is_activated(app, conte
     opened = account("mei")
     opened.password_hash, opened.password_changed_at = "hash", now()
     assert AccountsImporter().why_not_undo(traces_of(batch)) == ["郭美玲：已经激活。"]
+
+
+def test_preview_names_the_branch_of_a_member_who_is_linked_to_an_account_above_it(context):
+    rows = """所属单位,姓名,出生年月,手机
+西樵镇,邓建业,,13955556666 | 只按姓名对上了西一的党员
+西樵镇,冼婉仪,1970-01, | 按非党员开通
+樵东村,谭永福,, | 谭永福（1970-03生），东二"""
+    assert actions(checked_preview(rows, "accounts")) == [Action.NEW] * 3

@@ -3,9 +3,13 @@
 from tests.appraisal.results.helpers import closed, marked_again, recomputed, signed, upheld
 from tests.appraisal.rounds.helpers import JUDGES, loaded, loaded_station, office
 from tests.appraisal.stars.helpers import STAR, object_
+from tests.support.cast import account
 from tests.support.log import log_entries
+from xiqiao.appraisal.objections.forgetting import forget_objectors
+from xiqiao.appraisal.objections.queries import whole_objections
 from xiqiao.appraisal.results.review import decide_as_computed
 from xiqiao.appraisal.rounds.actions import advance
+from xiqiao.core.db import db
 
 OBJECTION = "/rounds/1/objections/1"
 
@@ -70,3 +74,14 @@ def announce_decided():
     decide_as_computed(round_, [loaded_station(2), loaded_station(3)], minute="纪要3号", **office())
     signed(round_)
     advance(round_, drawn_from=round_.version, **office())
+
+
+def test_forgetting_an_objector_keeps_the_name_of_a_namesake_who_answered(visitor, notice_up, in_db):
+    with in_db:
+        account("lin").name = "冯月好"
+    object_(visitor("feng"), 3)
+    visitor("lin").fill_in(STAR, OBJECTION, outcome="dismissed", reply="没有更换")
+    with in_db:
+        objection = db.session.scalars(whole_objections()).unique().one()
+        forget_objectors([objection], why="本人要求", by=None)
+        assert (objection.objector_name, objection.replied_by_name) == ("", "冯月好")

@@ -21,6 +21,7 @@ from tests.appraisal.rounds.helpers import (
     scoring,
     submitted,
 )
+from tests.members.people import enrol
 from tests.support.cast import person, unit
 from xiqiao.appraisal.desk_queries import undecided_recusals
 from xiqiao.appraisal.models import Judge, Station, StationState
@@ -96,6 +97,15 @@ class TestRecusals:
         assert {(each.is_pinned, each.by_name) for each in made} == {(True, "系统")}
         series.kinds.clear()
         assert len(relations_of([judge], today())[judge.id]) == 2, "other series are no tie"
+
+    def test_namesake_on_a_team_is_no_reason_for_a_recusal(self, context):
+        judge = judge_of(opened(), "judge-c")
+        judge.account.member_id = enrol("陈志华", short="机关一支部").id
+        hours = {"weekday": 1, "starts_minute": 900, "ends_minute": 1110}
+        words = {"place_words": "村委会", "content": "", "contact": "", "contact_phone": ""}
+        namesake = enrol("陈志华", birth="1950-03")
+        arrange(unit("樵园社区"), [namesake], **hours, **words, drawn_from=0, today=today(), **office())
+        assert [relation.reason for relation in relations_of([judge], today())[judge.id]] == ["组织关系在机关一支部"]
 
     def test_recusal_excludes_an_already_submitted_sheet(self, context):
         round_, (station,) = scoring("东一")

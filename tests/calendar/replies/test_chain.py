@@ -7,6 +7,7 @@ from tests.calendar.answers import answer as reply_herself
 from tests.calendar.answers import excuse, member
 from tests.calendar.helpers import loaded, published
 from tests.members.people import enrol
+from tests.support.cast import account
 from tests.support.days import ago
 from tests.support.helpers import cases
 from xiqiao.calendar.announcements.texts import event_text
@@ -169,3 +170,19 @@ def test_pasting_a_newer_chat_list_can_change_a_reply_from_attending_to_excused(
     assert f"还有 4 行没有登记：{'；'.join(open_lines)}。" in feng.open(feng.submit(page, path).location)
     leaves = {"李丽华": "请假发烧", "麦小苗": "请假临时有事", "郭美玲": "请假"}
     assert replies(key) == dict.fromkeys(("关树根", "何炳坤", "罗耀祥"), "参加") | leaves
+
+
+def test_chat_line_with_a_longer_name_shows_whom_it_takes(visitor):
+    enrol("陈明", short="东一")
+    path, feng = f"/calendar/events/{published(wants_reply=True).id}/chain", visitor("feng")
+    for line in ("陈明亮 请假 住院", "陈明亮因病请假", "黄陈明 请假", "陈明亮", "陈明"):
+        assert ("<b>陈明</b>" in feng.post(path, status=200, text=f"1. {line}")) == (line != "陈明"), line
+
+
+def test_newer_reply_of_the_clerks_namesake_is_not_overwritten_unseen(visitor, in_db):
+    with in_db:
+        account("feng").name = "何炳坤"
+    path, feng = f"/calendar/events/{published(wants_reply=True).id}", visitor("feng")
+    page = feng.post(f"{path}/chain", status=200, text="1. 何炳坤")
+    visitor("hebo").fill_in(path, f"{path}/reply", answer="excused", reason="住院")
+    assert "何炳坤刚回复了请假" in feng.submit(page, f"{path}/chain", status=422)

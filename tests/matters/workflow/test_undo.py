@@ -179,6 +179,12 @@ def test_namesake_in_another_unit_cannot_undo_a_step():
     assert (offered(matter, "wen"), offered(matter, "feng")) == (["受理"], [])
 
 
+def test_namesake_of_the_reporter_cannot_undo_the_rating():
+    matter = rated(answered(account=account("hebo")), by="hebo")
+    account("wen").name = account("hebo").name
+    assert (offered(matter, "hebo"), offered(matter, "wen")) == (["回访"], [])
+
+
 def test_undoing_a_vote_from_a_record_leaves_the_record_usable():
     matter = taken_back(finished(), "党员大会审议", by="lin")
     assert "党建办" in [step.by_unit for step in matter.steps]

@@ -9,7 +9,7 @@ from datetime import date
 from sqlalchemy import Select
 
 from xiqiao.appraisal.objections.queries import whole_objections
-from xiqiao.appraisal.results.models import Objection
+from xiqiao.appraisal.results.models import Objection, ObjectionState
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 
@@ -26,7 +26,8 @@ def forget_objectors(objections: Iterable[Objection], *, why: str, by: Person | 
             continue
         if objection.objector_id is not None:  # the objector has entered it, and may have withdrawn it
             objection.by_name = ""
-        if objection.replied_by_name == objection.objector_name:
+        # Only a withdrawal can be the objector's own; an answer under the same name is a namesake's.
+        if objection.state is ObjectionState.WITHDRAWN and objection.replied_by_name == objection.objector_name:
             objection.replied_by_name = ""
         objection.objector_name = ""
         objection.objector_phone = ""

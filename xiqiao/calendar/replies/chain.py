@@ -45,6 +45,11 @@ class ChainLine:
     #: Whether the line may mean something other than 参加, so that it is never set to that together with others.
     is_doubtful: bool = False
 
+    @property
+    def has_other_words(self) -> bool:
+        """Return whether words stand beside the name, which may then be part of a longer one."""
+        return self.answer is not Answer.ATTEND
+
 
 def read_chain(text: str, names: Mapping[int, str], unit_names: Iterable[str] = ()) -> list[ChainLine]:
     """Return the lines below the notice. `names` is the roll by id; `unit_names` may stand beside a name.

@@ -95,6 +95,7 @@ def new() -> Response:
     fill_series_choices(form, unit)
     if form.validate_and_run(lambda: _preview_or_save(form, unit)) and form.action_result:
         flash_message(f"已安排系列活动：{form.action_result.title}。")
+        form.flash_new_invitees(unit)
         return redirect_to("series.show", series_id=form.action_result.id)
     return render_page("calendar/series/series_edit.html", form.status, form=form, unit=unit, series=None)
 
@@ -109,6 +110,7 @@ def change(series_id: int) -> Response:
     form.needs(reason="请写明原因。")
     if form.validate_and_run(lambda: _preview_or_save(form, series.unit), values) and form.action_result:
         flash_message(f"已调整。以前的活动不变。{_later_parts_text(form.action_result)}")
+        form.flash_new_invitees(series.unit)
         return redirect_to("series.show", series_id=form.action_result.id)
     warning = sign_up_warning(select(Event.id).where(Event.series_id == series_id, Event.starts_at > now()))
     return render_page(
