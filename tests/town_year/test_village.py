@@ -33,6 +33,7 @@ def test_one_account_serves_eight_branches(town):
     operations.install(town)
     village.enter_village(town)
     village.open_account(town)
+    village.enter_halls(town)
     days = {
         village.copy_notices: 2,
         village.enter_replies: 3,

@@ -32,10 +32,7 @@ def enter_village(town):
     office.click("一起设立", "导入")
     office.click("更多", "建档进度", "填写启用日期")
     office.fill("启用日期", "2026-11-1")
-    office.click("保存", "导入站点")
-    halls = [[f"{branch}党群服务站", full_name(branch)] for branch in BRANCHES]
-    preview(office, "服务站.xlsx", book([["站点名称", "所属党支部"], *halls], "Sheet1"))
-    office.click("导入", "日程", "管理活动", "系列活动", "安排系列活动")
+    office.click("保存", "日程", "管理活动", "系列活动", "安排系列活动")
     office.choose("主题党日")
     office.fill("开始", "14:30")
     office.fill("地点", "各支部党群服务站")
@@ -49,6 +46,16 @@ def open_account(town):
     office.select("所属单位", "荷塘村党委")
     office.click("开通并打印激活条")
     town.activate(read_slip(town, office, ORGANISER))
+
+
+def enter_halls(town):
+    assert "8 次活动地点待定" in town.signed_in(ORGANISER).text
+    office = town.signed_in("dangjian")
+    assert "填写地点" not in office.text
+    office.click("更多", "建档进度", "导入站点")
+    halls = [[f"{branch}党群服务站", full_name(branch)] for branch in BRANCHES]
+    preview(office, "服务站.xlsx", book([["站点名称", "所属党支部"], *halls], "Sheet1"))
+    office.click("导入")
 
 
 def copy_notices(organiser):
