@@ -124,7 +124,9 @@ def test_preview_of_a_revised_plan_advises_withdrawing_the_earlier_import(repeat
 def test_unreadable_time_keeps_its_words_unless_the_event_has_an_hour(repeat, words):
     series = repeat(**FIRST_QUARTER)
     text = f"{YEAR}年计划\n活动名称,日期,时间\n夜校,7月8日,{words}\n主题党日,1月20日,{words}"
-    assert ["不导入" in doubt for doubt in doubts(confirmed(plan_of_clerk(text)))] == [False, True]
+    batch = confirmed(plan_of_clerk(text))
+    assert ["不导入" in doubt for doubt in doubts(batch)] == [False, True]
+    assert staged_rows(batch)[0].changed["内容"][1] == one(Event, title="夜校").content
     assert (one(Event, title="夜校").content.replace(",", "，"), events_of(series)[0].content) == (f"时间：{words}", "")
     assert actions(plan_of_clerk(text)) == [Action.SAME] * 2
 
