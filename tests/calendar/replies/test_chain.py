@@ -186,3 +186,14 @@ def test_newer_reply_of_the_clerks_namesake_is_not_overwritten_unseen(visitor, i
     page = feng.post(f"{path}/chain", status=200, text="1. 何炳坤")
     visitor("hebo").fill_in(path, f"{path}/reply", answer="excused", reason="住院")
     assert "何炳坤刚回复了请假" in feng.submit(page, f"{path}/chain", status=422)
+
+
+def test_reply_entered_for_the_clerks_namesake_is_not_taken_for_her_own(visitor):
+    namesake_id = enrol("冯月好", short="东一", birth="1991-02-05").id
+    key, feng = published(wants_reply=True).id, visitor("feng")
+    path = f"/calendar/events/{key}/chain"
+    pages = [feng.post(path, text=f"1. 冯月好 {words}") for words in ("参加", "请假", "请假 住院")]
+    for page in pages:
+        feng.submit(page, path, status=303, **{"member-0": namesake_id})
+    assert replies(key) == {"冯月好": "请假住院"}
+    assert "同名的冯月好已代回复请假" in feng.post(path, text="1. 冯月好")
