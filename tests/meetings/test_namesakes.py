@@ -71,6 +71,13 @@ def test_namesake_removes_the_press_and_keeps_the_highlighting(visitor, in_db, n
     assert in_db(present) == set()
 
 
+def test_press_says_whom_it_takes_for_a_name_with_a_remark(visitor):
+    feng = begun(visitor, "参加人员：温家兴（支部书记）、陈伟（镇交通办）")
+    assert feng.offers("attendance")[0].startswith("这 2 人参加")
+    assert "原文的陈伟（镇交通办），这里记的是名册上的陈伟。不是这位的，请自己勾选参加人员。" in feng.page
+    assert "原文的温家兴" not in feng.page
+
+
 def test_press_is_refused_after_the_list_has_changed(visitor, in_db):
     feng = begun(visitor, "参加人员：罗耀祥")
     with in_db:
