@@ -11,6 +11,7 @@ from tests.support.days import soon
 from tests.support.undo import assert_undo_restores
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.models import EventState
+from xiqiao.calendar.themes.queries import kind_of
 from xiqiao.core.clock import now, today
 
 DAY = date(2031, 12, 5)
@@ -102,6 +103,27 @@ def test_draft_of_a_village_party_day_warns_and_leads_to_the_days_of_its_branche
     assert [f"/events/{day.id}/edit#co_holders" in page for day in days] == [True, False]
     for plan in (drawn_up("东二", DAY), drawn_up("樵东村", DAY, kinds=["party_lecture"])):
         assert "不代替各支部" not in wen.open(f"/calendar/events/{plan_event(plan).id}")
+
+
+def test_preview_of_a_series_warns_of_a_villages_own_party_days(visitor):
+    wen, path = visitor("wen"), f"/calendar/series/new?unit={unit('樵东村').id}"
+    cases = (("樵东村", "party_day", True), ("东二", "party_day", False), ("樵东村", "party_lecture", False))
+    for holder, kind, is_warned in cases:
+        page = wen.fill_in(path, status=200, kinds=kind_of(kind).id, starts="14:30", units=unit(holder).id)
+        assert ("不计入任何支部" in page) == is_warned
+
+
+@pytest.mark.both_engines
+def test_bulk_publishing_asks_first_about_a_villages_own_party_day(visitor):
+    village_id, branch_id = (plan_event(drawn_up(name, DAY)).id for name in ("樵东村", "东二"))
+    wen = visitor("wen")
+    wen.post("/calendar/manage", act="publish", chosen=branch_id)
+    path = wen.post("/calendar/manage", act="publish", chosen=village_id).location
+    assert (loaded(village_id).state, loaded(branch_id).state) == (EventState.DRAFT, EventState.PUBLISHED)
+    page = wen.open(path)
+    assert "不计入任何支部" in page
+    wen.submit(page, path, status=303)
+    assert loaded(village_id).state is EventState.PUBLISHED
 
 
 def test_forms_of_an_event_begin_with_its_branch(visitor):

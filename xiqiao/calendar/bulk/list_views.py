@@ -28,6 +28,7 @@ from xiqiao.calendar.bulk.month_copying import copy_month
 from xiqiao.calendar.bulk.queries import counts_of
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.planning.unit_choice import unit_choice_page, unit_to_plan_for
+from xiqiao.calendar.planning.village_days import village_drafts_warning
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now, today
@@ -102,14 +103,14 @@ def _ticked_events() -> tuple[Select[Event], dict[str, str]]:
 
 @bp.post("")
 def choose() -> Response:
-    """Redirect to the page of the chosen act. Printing and publishing happen at once."""
+    """Redirect to the page of the chosen act. Printing, and publishing that needs no warning, happen at once."""
     require("plan_events")
     act = request.form.get("act", "")
     events, arguments = _ticked_events()
     if act == "print":
         return render_page("calendar/bulk/bulk_print.html", events=events_to_print(events))
     kind = ACTS_BY_BUTTON.get(act, ActKind.MOVE)  # a harmless default, since the page of 改期 only asks
-    if kind is ActKind.PUBLISH:
+    if kind is ActKind.PUBLISH and not village_drafts_warning(allowed_events(events, kind)):
         first_day = first_day_of(events)  # read first, since `events` may select only drafts
         publication = begin_act(kind, allowed_events(events, kind), by=current_user, at=now())
         is_all_published = publication.state is ActState.DONE and not counts_of(publication.id).left

@@ -70,6 +70,8 @@ class SeriesForm(PlannedForm):
     preview: SeriesPreview | None = None
     #: Units that hold the series of the preview.
     holder_names: Sequence[str] = ()
+    #: Warning of the preview for party days that count for no branch.
+    village_warning: str = ""
     #: Last day of a change that ends the series earlier than before, which the preview points out.
     new_end: date | None = None
     #: Series that is changed; None for a new one.

@@ -18,6 +18,7 @@ from xiqiao.calendar.events.series import (
 )
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.planning.unit_choice import unit_choice_page, unit_to_plan_for
+from xiqiao.calendar.planning.village_days import village_series_warning
 from xiqiao.calendar.replies.sign_ups import sign_up_warning
 from xiqiao.calendar.series.actions import (
     ask_for_replies,
@@ -174,6 +175,7 @@ def _preview_or_save(form: SeriesForm, unit: Unit) -> Series | None:
     form.preview = preview_of(series, today(), replaced=form.old_series)
     days = [occurrence.actual.day.isoformat() for occurrence in form.preview.dates]
     form.holder_names = [holder.short_name for holder in series.units]
+    form.village_warning = village_series_warning(series)
     unit_ids = [holder.id for holder in series.units]
     digest = digest_of(f"{days}{unit_ids}{form.preview.event_count}{form.new_end or ''}".encode())
     if form.seen.data != digest:
