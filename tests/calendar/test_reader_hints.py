@@ -24,3 +24,15 @@ def test_notice_for_invited_people_is_not_for_the_chat_group(visitor, in_db):
         loaded(key).audience = Audience.INVITED
     page = feng.open(f"/calendar/events/{key}/text")
     assert ("只发给受邀人员" in page, "发到微信群" in page) == (True, False)
+
+
+def test_publishing_for_invited_people_does_not_advise_the_chat_group(visitor):
+    feng = visitor("feng")
+    page = feng.open("/calendar/events/new")
+    (action,) = (form["action"] for form in page.document.forms if "audience" in form["fields"])
+    event = feng.submit(
+        page, action, status=303, kinds=1, starts="9:00", audience="invited", invitees="何炳坤"
+    ).location
+    feng.post(f"{event}/publication", status=303)
+    page = feng.open(event)
+    assert ("通知文字请只发给受邀人员" in page, "复制到微信群" in page) == (True, False)

@@ -8,7 +8,7 @@ from wtforms import StringField
 from wtforms.validators import NumberRange, Optional, ValidationError
 
 from xiqiao.appraisal.rubrics.indicators import points_from, points_text
-from xiqiao.core.fields import ParsedField, ReadBy, choices, clean_text, not_blank, text_field
+from xiqiao.core.fields import ParsedField, ReadByTown, choices, clean_text, not_blank, text_field
 from xiqiao.core.forms import Form
 
 
@@ -65,7 +65,9 @@ def minute_field(label: str = "评审会会议纪要编号") -> StringField:
 
 def shown_reason_field(if_empty: str = "") -> StringField:
     """Return the field for a reason that the station reads. It is required if `if_empty` is given."""
-    return text_field("事由", 200, if_empty, hint=ReadBy("站点在自己的反馈单上看得到"))
+    return text_field(
+        "事由", 200, if_empty, hint=ReadByTown("站点在自己的反馈单上看得到；镇领导、复核人、纪检和审计管理员也看得到")
+    )
 
 
 def offer_choices(form: Form, **records_by_field: Iterable[Any]) -> None:

@@ -20,7 +20,7 @@ from xiqiao.appraisal.queries import (
 from xiqiao.appraisal.rounds.stages import UNTIL_CLOSE, Stage
 from xiqiao.core.authority import may
 from xiqiao.core.clock import now, today
-from xiqiao.core.fields import ReadByTown, TicksField, choices, not_blank, text_field
+from xiqiao.core.fields import ReadBy, ReadByTown, TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ReasonForm, form_view, reason_form
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import render_page
@@ -41,7 +41,7 @@ class AppointForm(Form):
     accounts = TicksField("评委", validators=[not_blank("请勾选评委。")], coerce=int)
     background = text_field("身份", 40, hint="代表哪一方，例如：党代表、驻点领导。对勾选的都一样")
     chair_id = SelectField("组长", coerce=int, default=NO_CHAIR)
-    reason = text_field("原因", 200, hint="例如：代替生病的评委")
+    reason = text_field("原因", 200, hint=ReadBy("审计管理员看得到，例如：代替请假的评委"))
 
 
 bp = Blueprint("panel", __name__, url_prefix="/rounds/<int:round_id>/panel")

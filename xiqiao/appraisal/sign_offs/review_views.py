@@ -26,7 +26,7 @@ from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.appraisal.sign_offs.forms import SealedForm
 from xiqiao.core.clock import now
-from xiqiao.core.fields import ChosenField, ReadBy, choices, text_field
+from xiqiao.core.fields import ChosenField, ReadByTown, choices, text_field
 from xiqiao.core.forms import Form, form_view, reason_form
 from xiqiao.core.lookups import find_or_404
 from xiqiao.core.pages import flash_message, redirect_to, render_page
@@ -56,7 +56,11 @@ def _label_with_points(indicator: Indicator) -> str:
 class StarForm(SealedForm):
     star = RadioField("评定星级", coerce=int)
     reason = text_field(
-        "与计算星级不同的理由", 200, hint=ReadBy("站点看得到。与计算星级相同、也没有在名额边缘并列的，不用写。")
+        "与计算星级不同的理由",
+        200,
+        hint=ReadByTown(
+            "镇领导、复核人、纪检、审计管理员和站点看得到。与计算星级相同、也没有在名额边缘并列的，不用写。"
+        ),
     )
     minute = minute_field()
 

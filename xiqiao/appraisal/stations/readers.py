@@ -18,4 +18,4 @@ def readers_hint(round_: Round) -> str:
 
 def opinion_hint(usage: str) -> str:
     """Name the readers of a reviewer's 意见, after a sentence on its use."""
-    return _OpinionHint(usage + _READERS)
+    return _OpinionHint(f"{usage}{_READERS}审计管理员也看得到。")
