@@ -47,6 +47,10 @@ class Stage:
     def names_in(self, text):
         return {self.names[int(number)] for number in _MARKER.findall(text)}
 
+    def assert_shown(self, login, path, name):
+        """Check that a copy was made. The table cannot tell, if its readers also read the original."""
+        assert self.text_of(name) in self.visitor(login).open(self.watch(path)), f"{name} is not at {path}"
+
     def id_of(self, model, **values):
         with self.app.app_context():
             return one(model, **values).id
