@@ -117,13 +117,19 @@ def test_preview_of_a_series_warns_of_a_villages_own_party_days(visitor):
 def test_bulk_publishing_asks_first_about_a_villages_own_party_day(visitor):
     village_id, branch_id = (plan_event(drawn_up(name, DAY)).id for name in ("樵东村", "东二"))
     wen = visitor("wen")
-    wen.post("/calendar/manage", act="publish", chosen=branch_id)
-    path = wen.post("/calendar/manage", act="publish", chosen=village_id).location
+    wen.fill_in("/calendar/manage", act="publish", chosen=branch_id)
+    path = wen.fill_in("/calendar/manage", act="publish", chosen=village_id).location
     assert (loaded(village_id).state, loaded(branch_id).state) == (EventState.DRAFT, EventState.PUBLISHED)
     page = wen.open(path)
     assert "不计入任何支部" in page
     wen.submit(page, path, status=303)
     assert loaded(village_id).state is EventState.PUBLISHED
+
+
+def test_bulk_form_of_an_earlier_release_publishes_a_villages_party_day_at_once(visitor):
+    event_id = plan_event(drawn_up("樵东村", DAY)).id
+    visitor("wen").post("/calendar/manage", act="publish", chosen=event_id)
+    assert loaded(event_id).state is EventState.PUBLISHED
 
 
 def test_forms_of_an_event_begin_with_its_branch(visitor):

@@ -110,7 +110,8 @@ def choose() -> Response:
     if act == "print":
         return render_page("calendar/bulk/bulk_print.html", events=events_to_print(events))
     kind = ACTS_BY_BUTTON.get(act, ActKind.MOVE)  # a harmless default, since the page of 改期 only asks
-    if kind is ActKind.PUBLISH and not village_drafts_warning(allowed_events(events, kind)):
+    warns = "warns" in request.form  # programs that send the form of an earlier release expect no question
+    if kind is ActKind.PUBLISH and not (warns and village_drafts_warning(allowed_events(events, kind))):
         first_day = first_day_of(events)  # read first, since `events` may select only drafts
         publication = begin_act(kind, allowed_events(events, kind), by=current_user, at=now())
         is_all_published = publication.state is ActState.DONE and not counts_of(publication.id).left
