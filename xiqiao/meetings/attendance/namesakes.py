@@ -9,6 +9,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.core.db import db
 from xiqiao.core.storage.statements import built_once
 from xiqiao.core.text.characters import unspaced
+from xiqiao.meetings.attendance.models import Attendance
 from xiqiao.meetings.models import Meeting, Task
 from xiqiao.members.models import PRESENT, Member, PostKind
 from xiqiao.members.posts.holders import in_office
@@ -30,6 +31,16 @@ def _members_with_namesakes() -> Select[Member]:
     )
     chosen = select(Member).where(Member.id.in_(bindparam("members", expanding=True)), members | accounts)
     return chosen.options(joinedload(Member.branch)).order_by(Member.id)
+
+
+def records_with_namesake(records: Sequence[Meeting], member_id: int) -> list[Meeting]:
+    """Return those of these records whose roll has somebody else with this member's name."""
+    other = aliased(Member)
+    namesakes = select(other.id).join(Member, Member.name_key == other.name_key)
+    namesakes = namesakes.where(Member.id == member_id, other.id != member_id)
+    rolls = select(Attendance.meeting_id).where(Attendance.meeting_id.in_([record.id for record in records]))
+    found_ids = set(db.session.scalars(rolls.where(Attendance.member_id.in_(namesakes))))
+    return [record for record in records if record.id in found_ids]
 
 
 def member_text(member: Member) -> str:
