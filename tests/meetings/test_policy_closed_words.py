@@ -1,4 +1,4 @@
-"""Who reads the closed words and the files of a draft (docs/rules.md, "Records" and "Who reads what").
+"""Rights to read the closed words and files of a draft (docs/rules.md, "Records" and "Who reads what").
 
 liang is the reviewer of 樵东村, and feng the recorder of 东一 in it. jie is the secretary of another village.
 """
