@@ -49,6 +49,7 @@ def test_party_day_stays_on_the_village_desk_while_it_runs(visitor):
     assert f'class="job" href="/calendar/events/{event.id}"' in visitor("liang").open("/")
 
 
+@pytest.mark.both_engines
 def test_invitation_and_its_cancellation_reach_whoever_looks_after_the_guest(visitor, todo):
     joint = published("东一", DAY, audience=GUESTS, co_holders=[unit("东二")])
     published("东二", DAY)
