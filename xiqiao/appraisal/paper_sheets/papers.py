@@ -26,6 +26,10 @@ class BlankSheet(NamedTuple):
     lines: list[tuple[Indicator, str]]
 
     @property
+    def has_deductions(self) -> bool:
+        return any(indicator.kind is IndicatorKind.DEDUCT and not why_blank for indicator, why_blank in self.lines)
+
+    @property
     def with_other_points(self) -> list[Indicator]:
         """Return the lines with a blank for 其他分数. A line whose own blank takes points needs no second one."""
         return [
@@ -63,10 +67,13 @@ def blank_sheets(round_: Round, *, judge_id: int | None, station_id: int | None)
                     if not opened_ids or indicator.id in opened_ids
                 ]
                 sheets.append(BlankSheet(PaperSheet(station, judge, sheet, all_copies=()), lines))
-    if not round_.switches.scores:  # only returned sheets can still be typed
-        sheets = [blank for blank in sheets if blank.paper.sheet] or sheets
     if not sheets:  # worded for the usual cause, a filter by judge and station
         raise RuleBroken("这位评委在这个站点不打分（回避、未到站或由别的组评），没有评分表。")
+    if not round_.switches.scores:  # only returned sheets can still be typed
+        sheets = [blank for blank in sheets if blank.paper.sheet]
+    sheets = [blank for blank in sheets if not blank.paper.stays_on_screen]
+    if not sheets:
+        raise RuleBroken("所选的评委和站点没有要重评的纸质评分表。在手机或电脑上提交过的，退回以后请本人在原处重评。")
     if len(sheets) > MOST_SHEETS:
         raise RuleBroken(f"一共 {len(sheets)} 张，一次最多打印 {MOST_SHEETS} 张。请选一位评委或者一个站点。")
     return sheets
