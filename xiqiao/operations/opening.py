@@ -16,6 +16,10 @@ from xiqiao.operations.faults import is_full
 #: Longest wait for the database. After a power cut PostgreSQL first replays its log.
 WAIT_SECONDS = 60
 NOT_OPENED = "The database cannot be opened or written. Check its server, address and password, or its disk."
+_LOCK_HELD = (
+    "别的程序一直在写数据库：本系统可能已经启动过一次。请稍后再试。",
+    "Another program keeps writing to the database. The intranet may be running already.",
+)
 
 
 def wait_for_database(settings: Settings) -> None:
@@ -48,11 +52,11 @@ def explain_database_errors(settings: Settings) -> Iterator[None]:
         why_not = owner_fault(settings.instance) or f"没有权限：{error.filename}。"
         raise BadSettings(why_not, f"Permission denied: {error.filename}") from error
     except Busy as error:
-        raise BadSettings(
-            "别的程序一直在写数据库：本系统可能已经启动过一次。请稍后再试。",
-            "Another program keeps writing to the database. The intranet may be running already.",
-        ) from error
+        raise BadSettings(*_LOCK_HELD) from error
     except DatabaseError as error:
+        # PostgreSQL's code for lock_not_available, or SQLite's message about a writer outside our queue.
+        if getattr(error.orig, "sqlstate", "") == "55P03" or str(error.orig) == "database is locked":
+            raise BadSettings(*_LOCK_HELD) from error
         # SQLite raises the base class itself for a damaged file. Other subclasses indicate a bug.
         if isinstance(error, OperationalError) or type(error) is DatabaseError:
             raise BadSettings(why_not_opened(settings, error), NOT_OPENED) from error
