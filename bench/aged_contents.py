@@ -14,7 +14,7 @@ from random import Random
 from typing import Any
 
 from PIL import Image
-from sqlalchemy import func, select, text, update
+from sqlalchemy import func, select, update
 
 from bench import records, rounds
 from bench.bulk import add
@@ -30,6 +30,7 @@ from xiqiao.imports.importers import split_keys
 from xiqiao.meetings.models import AgendaItem, MeetingVersion, RecordFile, Sitting
 from xiqiao.meetings.records.snapshot import digest_of
 from xiqiao.operations.backups.databases import database_facts
+from xiqiao.operations.moving.rows import renew_statistics
 from xiqiao.operations.settings import BACKUPS_KEPT, settings
 
 CHARACTERS, DIFFERENT_TEXTS = 1500, 307
@@ -44,7 +45,7 @@ def add_contents(meeting_ids: Sequence[int], years: int) -> None:
     _add_texts(meeting_ids)
     _add_photographs(meeting_ids[::ILLUSTRATED])
     _add_rounds(years)
-    db.session.execute(text("ANALYZE"))
+    renew_statistics(db.session.connection())
     db.session.commit()
 
 

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
-from sqlalchemy import func, insert, select, text, update
+from sqlalchemy import func, insert, select, update
 
 from bench import records
 from bench.bulk import add
@@ -27,6 +27,7 @@ from xiqiao.meetings.attendance.models import Attendance
 from xiqiao.meetings.models import Meeting, Sitting, Source, sitting_to_kind
 from xiqiao.members.models import Post
 from xiqiao.operations.installation import Installation
+from xiqiao.operations.moving.rows import renew_statistics
 from xiqiao.organisation.models import Unit, UnitForm
 
 #: One record in this many is missing.
@@ -72,7 +73,7 @@ def age(years: int) -> list[int]:
     _add_records(meetings, event_ids, kind_ids)
     newest = head()
     add(Entry, entries(newest.seq, newest.hash, ENTRIES * years))
-    db.session.execute(text("ANALYZE"))
+    renew_statistics(db.session.connection())
     db.session.commit()
     return [held.key for held in meetings]
 
