@@ -20,6 +20,7 @@ from xiqiao.appraisal.objections.score_parts import score_parts, sum_note
 from xiqiao.appraisal.objections.second_looks import (
     answer_readers_text,
     are_with_judges,
+    former_judges_text,
     is_for_second_look,
     return_advice,
     sheets_to_return,
@@ -46,10 +47,6 @@ class StationObjectionForm(Form):
 
 
 bp = Blueprint("station_star", __name__, url_prefix="/stations/<int:station_id>/star")
-# `station_star.html` asks these about each objection.
-bp.add_app_template_global(is_for_second_look)
-bp.add_app_template_global(sheets_to_return)
-bp.add_app_template_global(is_to_correct)
 
 
 @bp.get("")
@@ -99,6 +96,10 @@ def star_page(station: Station, *, open_at: str, form: Form | None = None) -> Re
         may_keep=may_keep,
         answer_readers_text=answer_readers_text,
         are_with_judges=are_with_judges,
+        former_judges_text=former_judges_text,
+        is_for_second_look=is_for_second_look,
+        is_to_correct=is_to_correct,
+        sheets_to_return=sheets_to_return,
         return_advice=return_advice,
         objector_text=partial(objector_text, reader_id=current_user.id, may_keep=may_keep),
         earlier=earlier,

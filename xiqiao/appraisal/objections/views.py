@@ -21,7 +21,6 @@ from xiqiao.appraisal.objections.actions import (
 from xiqiao.appraisal.objections.queries import objections_of, upheld_objections_of
 from xiqiao.appraisal.objections.second_looks import (
     answer_readers_text,
-    former_judges_text,
     is_for_second_look,
     return_advice,
     return_sheets,
@@ -114,7 +113,6 @@ class ObjectionAnswerForm(EditForm):
 
 bp = Blueprint("objection", __name__, url_prefix="/rounds/<int:round_id>")
 bp.add_app_template_global(is_open_to_objections)
-bp.add_app_template_global(former_judges_text)
 
 
 def editable_objection(round_id: int, objection_id: int) -> Objection:
