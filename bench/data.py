@@ -30,7 +30,7 @@ from xiqiao.core.roles import Role
 from xiqiao.core.text.name_keys import pinyin_key, strokes_key
 from xiqiao.demo.calendar import CalendarMaker
 from xiqiao.demo.installing import install
-from xiqiao.home.suggestions.actions import Suggestion
+from xiqiao.home.suggestions.models import Suggestion
 from xiqiao.launch.launcher import prepare_instance
 from xiqiao.operations.schema import known_revision, migrate, stored_revision
 from xiqiao.organisation.queries import branches

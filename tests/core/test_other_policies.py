@@ -11,7 +11,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.storage.undo import RememberedAct
 from xiqiao.home.handovers.handover import Handover
-from xiqiao.home.suggestions.actions import Suggestion
+from xiqiao.home.suggestions.models import Suggestion
 from xiqiao.rulebook.settings import NAME_ORDER
 
 TABLE = """

@@ -12,7 +12,7 @@ from tests.support.database import count_of
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.db import db
 from xiqiao.core.http.errors import database_status
-from xiqiao.home.suggestions.actions import Suggestion
+from xiqiao.home.suggestions.models import Suggestion
 
 TEXT = "建议每月主题党日的日子提前两周就能在手机上看到，老党员好安排时间。" * 60
 

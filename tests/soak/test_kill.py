@@ -14,7 +14,7 @@ from tests.support.log import log_entries
 from xiqiao.appraisal.sheets.models import Mark
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.db import db
-from xiqiao.home.suggestions.actions import Suggestion
+from xiqiao.home.suggestions.models import Suggestion
 
 
 class Suggester(Writer):

@@ -14,7 +14,7 @@ from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import VersionConflict
-from xiqiao.home.suggestions.actions import Suggestion
+from xiqiao.home.suggestions.models import Suggestion
 
 WRITERS = 8
 

@@ -11,7 +11,7 @@ from sqlalchemy.exc import DBAPIError
 
 from xiqiao.core.db import db
 from xiqiao.core.locking.transactions import own_transaction, reading
-from xiqiao.home.suggestions.actions import Suggestion
+from xiqiao.home.suggestions.models import Suggestion
 
 
 @pytest.fixture

@@ -20,7 +20,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy
 from xiqiao.core.locking import transactions
 from xiqiao.core.locking.transactions import own_transaction
-from xiqiao.home.suggestions.actions import Suggestion
+from xiqiao.home.suggestions.models import Suggestion
 
 TEXT = "会议室的投影机打不开，请安排人来看一下。希望以后每个月检查一次，免得主题党日当天耽误大家的时间。"
 

@@ -14,7 +14,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db, reading_aside
 from xiqiao.core.http.idempotency import RETENTION, AnsweredForm, sweep_answered
 from xiqiao.core.pages import redirect_to_path
-from xiqiao.home.suggestions.actions import Suggestion
+from xiqiao.home.suggestions.models import Suggestion
 
 NEW = "/suggestions/new"
 

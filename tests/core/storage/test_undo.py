@@ -14,7 +14,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.dates import ONE_DAY, PartialDate
 from xiqiao.core.db import db
 from xiqiao.core.storage.undo import RETENTION, RememberedAct, guard_undo, remembered, remembered_act, take_back
-from xiqiao.home.suggestions.actions import Suggestion
+from xiqiao.home.suggestions.models import Suggestion
 
 LONG_AGO = now() - 2 * RETENTION
 
