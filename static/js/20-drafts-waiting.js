@@ -10,11 +10,20 @@
   /* Return the draft that waits behind this one. Input that the user replaced with 恢复 does not wait. */
   const behind = ({ earlier }) => (earlier && earlier.isReplaced ? behind(earlier) : earlier);
 
+  const textOf = ({ values }) => String(values.text || '').trim();
+
+  /* Return a chain without the drafts that have this text: it was pasted again instead of being restored. */
+  const withoutText = (draft, text) => {
+    if (!draft || !text) return draft;
+    const earlier = withoutText(behind(draft), text);
+    return textOf(draft) === text ? earlier : { ...draft, earlier };
+  };
+
   /* Delete the draft of a saved form, and put the next one in its place. `isWaiting` guards that one against a second
      confirmation of the same press. */
   const finish = async (name) => {
     const record = isShared(name) && await drafts.read(name);
-    const next = record && (record.isWaiting ? record : behind(record));
+    const next = record && (record.isWaiting ? record : withoutText(behind(record), textOf(record)));
     return next ? drafts.write({ ...record, earlier: null, ...next, isWaiting: true }) : drafts.remove(name);
   };
 

@@ -150,7 +150,7 @@ def test_new_record_keeps_the_drafts_of_other_meetings(walker):
 
     feng = walker("feng").open("/meetings/new")
     type_minutes("商量修路")
-    for text in ("商量装灯", "商量种树"):
+    for text in ("商量种树", "商量装灯", "商量种树"):  # the earlier draft of the sent text is dropped
         feng.open("/meetings/new").sees("有一份未提交的草稿")
         type_minutes(text)
     begin(40)
