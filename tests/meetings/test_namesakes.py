@@ -109,6 +109,12 @@ def test_default_chair_with_a_namesake_is_linked_without_a_note(visitor, in_db, 
     assert in_db(lambda: loaded(1).chair_id) == secretary_id
 
 
+def test_note_on_the_namesake_of_an_owner_does_not_stop_the_print_dialog(visitor):
+    feng = all_present(visitor, "商量修路。", "支委会").press("交办", "tasks", text="政审", owner_name="陈志华")
+    page = feng.open("/meetings/1/minutes").press("都没有，打印送签").page
+    assert (f"任务交给了{VILLAGER}" in page, "data-prints-at-once" in page) == (True, True)
+
+
 def test_page_says_which_namesake_got_a_task(visitor):
     feng = begun(visitor, "商量修路。", "支委会")
     assert "另有同名" not in feng.press("交办", "tasks", text="量路", owner_name="陈伟").page
