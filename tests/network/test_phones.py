@@ -1,5 +1,7 @@
 """The step 手机在外面打开: a request for the district, and then a code to try."""
 
+from tests.rulebook.rules import set_rule
+from xiqiao.calendar.settings import REPLIES_SHOWN
 from xiqiao.core.display.qr_codes import qr
 
 PHONES = "/first-week/phones"
@@ -22,3 +24,10 @@ def test_phone_setup_page_shows_a_qr_code_of_the_public_url(app, visitor, monkey
     monkeypatch.setitem(app.config, "PUBLIC_URL", "https://www.district.example/xqdj/")
     (code,) = visitor("zhou").open(PHONES).document.all("img")
     assert code["src"] == qr("https://www.district.example/xqdj/privacy")
+
+
+def test_phone_setup_page_says_whether_members_see_the_replies_of_their_branch(visitor, in_db):
+    office = visitor("zhou")
+    assert "现在<strong>关着" in office.open(PHONES)
+    in_db(lambda: set_rule(REPLIES_SHOWN, True))
+    assert "现在<strong>开着" in office.open(PHONES)

@@ -56,19 +56,21 @@ def phones() -> Response:
     """Show the request for a public address and, once there is one, a code to try it with."""
     require("read_first_week")
     is_own_address = is_bare_ip(request.host_url) and not is_loopback(request.host_url)
+    shows_replies = are_replies_shown()
     return render_page(
         "network/phones.html",
         server_address=urlsplit(request.host_url).hostname if is_own_address else "",
         trial_url=outward_url("privacy.notice") if current_app.config["PUBLIC_URL"] else "",
-        public_contents=_public_contents(),
+        shows_replies=shows_replies,
+        public_contents=_public_contents(shows_replies=shows_replies),
         today=today(),
     )
 
 
-def _public_contents() -> str:
+def _public_contents(*, shows_replies: bool) -> str:
     """Return what the request says that the public server shows and takes, by the rules in force."""
     pages = "凭二维码打开的本人日程、活动海报、日历订阅、群众反映和评委本人的评分表。"
-    if not are_replies_shown():
+    if not shows_replies:
         return f"{pages}不能登录，没有党员名册、会议记录和管理页面。"
     lists = (
         "活动结束以前，党员凭个人卡看得到本支部被通知党员的姓名名单，和各人参加、请假还是未回复。"
