@@ -41,7 +41,7 @@ def test_one_account_serves_eight_branches(town):
         village.write_records: 6,
         village.register_signatures: 9,
     }
-    assert sum(clicks_of(town, job, month=11, day=day) for job, day in days.items()) <= 145
+    assert sum(clicks_of(town, job, month=11, day=day) for job, day in days.items()) <= 136
     desk = town.signed_in(village.ORGANISER).text
     assert [words for words in ("未记录", "未完成", "待签字", "通知和签到") if words in desk] == []
 

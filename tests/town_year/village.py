@@ -70,7 +70,7 @@ def enter_replies(organiser):
         organiser.click("未回复", near=f"{branch}党群服务站")
         assert organiser.text.partition("回复和签到 ")[2].startswith(branch)
         organiser.fill("粘贴接龙", "\n".join(f"{number}. {name} 参加" for number, name in enumerate(names[:3], 1)))
-        organiser.click("核对接龙", "登记回复", "各支部的主题党日")
+        organiser.click("核对接龙", "登记回复")
     assert organiser.text.count("未回复 1 人") == len(BRANCHES)
 
 
@@ -91,7 +91,6 @@ def write_records(organiser):
     for number, branch in enumerate(reversed(BRANCHES)):
         if number == 0:
             organiser.click("填写记录", near=branch)
-            organiser.click("从 Word 文件或照片开始")
         else:
             organiser.click_name(branch, near="同一天的其他支部，开始记录")
         (photograph_book if branch in WITH_BOOKS else type_minutes)(organiser, branch)
