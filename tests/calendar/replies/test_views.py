@@ -282,3 +282,13 @@ def test_stale_arrival_form_does_not_overwrite_a_newer_leave(visitor):
     feng.fill_in(path, leave, status=422, member_id=member("谭永福").id)
     feng.fill_in(path, leave, member_id=member("潘秀珍").id, reason="发烧")
     assert (came(event), replies(event)[member("潘秀珍").id]) == (set(), (Answer.EXCUSED, "发烧"))
+
+
+def test_notice_names_the_limit_and_the_clerk_is_asked_to_tell_a_promoted_member(visitor):
+    event, feng = activity("何炳坤", "李丽华", "潘秀珍"), visitor("feng")
+    path = f"/calendar/events/{event.id}"
+    assert "，名额 1 人" in feng.open(f"{path}/text")
+    assert "请告诉本人" not in feng.open(f"{path}/replies")
+    for leaving, promoted in (("何炳坤", "李丽华"), ("李丽华", "潘秀珍")):
+        feng.post(f"{path}/sign-ups/{member(leaving).id}/withdrawal")
+        assert f"请告诉本人：{promoted}。" in feng.open(f"{path}/replies")
