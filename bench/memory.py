@@ -1,7 +1,8 @@
 """Memory of a town of 6,000 members in a day and a night: `python -m bench.memory [FOLDER]`.
 
-The server starts as `make run` starts it, and follows XIQIAO_PROCESSES. A large import comes last; ROWS sets its size,
-and ROWS=0 omits it. With FOLDER it measures a copy of that demonstration.
+The server starts as `make run` starts it, and follows XIQIAO_PROCESSES. ROWS sets the size of the large import,
+and ROWS=0 omits it. The last step stands for long use: it opens every kind of page twice, and a night follows.
+With FOLDER it measures a copy of that demonstration.
 """
 
 from __future__ import annotations
@@ -11,18 +12,23 @@ import random
 import sys
 import threading
 import time
+from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from functools import partial
 from io import BytesIO
 from itertools import cycle, islice
 from pathlib import Path
+from types import SimpleNamespace
 from urllib.parse import urlencode
 
 import psutil
 from PIL import Image
 from sqlalchemy import select
+from werkzeug import Response
 from werkzeug.datastructures import FileStorage
 from werkzeug.test import encode_multipart
+from werkzeug.urls import iri_to_uri
 
 from bench.client import Answer, Browser
 from bench.data import installation
@@ -32,6 +38,7 @@ from bench.rows import ROWS
 from bench.serving import Server, chosen_process_counts, serving
 from bench.starting import MISSPELT_NAME, memory, until_at_rest
 from tests.support.cast import unit
+from tests.support.crawl import PAGES_OF_A_KIND, crawl
 from tests.support.engines import drop
 from xiqiao import create_app
 from xiqiao.config import Settings
@@ -44,6 +51,8 @@ from xiqiao.meetings.models import Meeting, MeetingState
 from xiqiao.operations.nightly import NIGHTLY
 
 PAGES, PHOTOGRAPHS, SMALL_ROSTER = 250, 6, 30
+#: People who together reach every kind of page. Each opens only the kinds that those before have not.
+WALKERS = ("hebo", "gu", "feng", "wen", "lin", "chen", "wu", "ji", "axi", "aan", "ashen")
 
 
 def main(folder: str = "") -> None:
@@ -78,6 +87,10 @@ def measure(settings: Settings, large_roster: int) -> None:
         if large_roster:
             with _step(server, f"an import of {large_roster:,} rows"):
                 import_roster(office, workbook(people[SMALL_ROSTER:]))
+        with _step(server, "every kind of page, and a night"):
+            _open_every_kind_twice(server, app)
+            _run_nightly_job(app)
+            until_at_rest(server.process.pid)
 
 
 @contextmanager
@@ -113,6 +126,26 @@ def _open_daily_pages(server: Server) -> None:
     for row in islice(cycle(rows), PAGES):
         _checked(browsers[row.login].get(row.path))
     _checked(browsers["lin"].get(f"/find?{urlencode({'words': MISSPELT_NAME})}"))  # loads the dictionary of sounds
+
+
+def _open_every_kind_twice(server: Server, app: Intranet) -> None:
+    """Follow the links from the desks to one page of each kind, and then open the same pages again."""
+    opened = defaultdict(lambda: PAGES_OF_A_KIND - 1)  # leaves the crawl one page of each kind
+    visits = []
+    for login in WALKERS:
+        get = partial(_response, Browser(server.port, login, timeout=600))
+        visitor = SimpleNamespace(app=app, client=SimpleNamespace(get=get))
+        visits += [(get, path) for path, _, _ in crawl(visitor, "/", "/more", opened=opened, by_words=False)]
+    for get, path in visits:
+        get(path)
+    print(f"{len(visits)} pages were opened twice", file=sys.stderr, flush=True)
+
+
+def _response(browser: Browser, path: str) -> Response:
+    answer = browser.get(iri_to_uri(path))
+    if answer.status >= 500:
+        raise RuntimeError(f"{path}: {answer.status}")
+    return Response(answer.body, answer.status, answer.headers)
 
 
 def _print_record_with_photographs(server: Server, app: Intranet) -> None:

@@ -1,10 +1,10 @@
 """What `make bench` measures with."""
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import select, text
 from sqlalchemy.orm import selectinload
 
-from bench import data, engines, morning, records
+from bench import buffers, data, engines, morning, records
 from xiqiao.config import load_settings
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Meeting
@@ -43,3 +43,16 @@ def test_meeting_records_generated_for_benchmarks_have_attendance_and_are_indexe
         lines = [(line.member_id, line.name) for line in meeting.attendance]
         assert lines == people.get(meeting.unit_id, [])[: records.LINES]
     assert not list(meeting_differences())
+
+
+def test_morning_counts_a_page_as_cold_if_it_was_requested_in_the_first_seconds():
+    pages = [morning.Page(200, seconds, begun) for seconds, begun in ((1, 0), (2, 9.9), (0.2, 10), (0.1, 50))]
+    assert morning.cold_and_warm_text(pages).startswith("first 10 s: slowest 2000 ms; afterwards: 95 % within 200 ms")
+
+
+@pytest.mark.parametrize("engine", ["postgresql"], indirect=True)
+def test_buffers_of_two_scans_are_twice_the_blocks_of_the_table(context):
+    db.session.execute(text("CREATE TABLE numbers AS SELECT generate_series(1, 2000)"))
+    blocks = db.session.scalar(text("SELECT pg_relation_size('numbers') / 8192"))
+    scan = text("SELECT count(*) FROM numbers")
+    assert buffers.buffers_read(db.engine, lambda: [db.session.scalar(scan) for _ in range(2)]) == 2 * blocks > 0
