@@ -25,7 +25,6 @@ from urllib.parse import urlencode
 import psutil
 from PIL import Image
 from sqlalchemy import select
-from werkzeug import Response
 from werkzeug.datastructures import FileStorage
 from werkzeug.test import encode_multipart
 from werkzeug.urls import iri_to_uri
@@ -141,11 +140,14 @@ def _open_every_kind_twice(server: Server, app: Intranet) -> None:
     print(f"{len(visits)} pages were opened twice", file=sys.stderr, flush=True)
 
 
-def _response(browser: Browser, path: str) -> Response:
+def _response(browser: Browser, path: str) -> SimpleNamespace:
+    """Open a page, and return as much of a test response as `crawl` reads."""
     answer = browser.get(iri_to_uri(path))
     if answer.status >= 500:
         raise RuntimeError(f"{path}: {answer.status}")
-    return Response(answer.body, answer.status, answer.headers)
+    mimetype = answer.headers.get("content-type", "").partition(";")[0]
+    text = answer.text if mimetype == "text/html" else ""
+    return SimpleNamespace(mimetype=mimetype, text=text, location=answer.headers.get("location"))
 
 
 def _print_record_with_photographs(server: Server, app: Intranet) -> None:
