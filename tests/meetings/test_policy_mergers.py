@@ -8,6 +8,7 @@ from tests.support.actions import confirm, reopen
 from tests.support.cast import person, unit
 from tests.support.days import ago
 from xiqiao.accounts.grants.actions import give_grant
+from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.roles import Role
 from xiqiao.demo.record_maker import EVENING, RecordMaker
@@ -49,6 +50,8 @@ def test_final_criticism_stays_closed_to_the_receiver_through_a_correction(recei
     in_db(lambda: record(name))
     for act in (lambda: merge(2), lambda: reopen(loaded(1), "更正"), lambda: confirm(loaded(1))):
         in_db(act)
+        # The page asks `is_kept_in` first, which would hide a mistake in `keepers`.
+        assert not in_db(lambda: verdict("read_criticism", person("gu"), loaded(1)))
         assert reads_and_finds(receiver) == (False, False)
     assert reads_and_finds(lin) == (True, True)
 
