@@ -9,6 +9,7 @@ import pytest
 from werkzeug.exceptions import LengthRequired
 
 from tests.support.forked import forked
+from tests.support.machine import PATIENCE
 from tests.support.visitor import Visitor
 from xiqiao.core.app import refuse_invalid_post
 from xiqiao.core.db import db
@@ -26,7 +27,7 @@ def serving(app):
         yield port
     finally:
         server.terminate()
-        server.join(120)
+        server.join(PATIENCE)
 
 
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
@@ -58,7 +59,7 @@ def post(port: int, person: Visitor, keep: float = 1.0, is_chunked: bool = False
         f"POST /suggestions/new HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nCookie: {cookie}\r\nX-CSRFToken: {token}\r\n"
         f"Content-Type: application/x-www-form-urlencoded\r\n{framing}\r\n\r\n"
     ).encode()
-    with socket.create_connection(("127.0.0.1", port), timeout=120) as line:
+    with socket.create_connection(("127.0.0.1", port), timeout=PATIENCE) as line:
         line.sendall(head + body[: int(len(body) * keep)])
         if keep < 1:
             return ""

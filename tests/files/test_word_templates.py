@@ -9,6 +9,7 @@ from docx import Document
 
 from tests.files.words import SIMPLE_FIELD, hostile, related, with_fields, with_part, word
 from tests.imports.books import saved
+from tests.support.machine import PATIENCE
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files import word_templates as templates
 from xiqiao.files.word_templates import fill, refuse_unsafe_template
@@ -142,7 +143,7 @@ def test_rendering_of_an_overly_complex_word_template_is_aborted_with_a_message(
     started_at = time.monotonic()
     with pytest.raises(RuleBroken, match=r"模板太复杂|过大"):
         filled(word(*[loops] * 40), 议程=[{"标题": "甲", "表决": []}] * 4000)
-    assert time.monotonic() - started_at < 60
+    assert time.monotonic() - started_at < PATIENCE
 
 
 def test_word_template_without_a_body_is_refused_as_damaged():

@@ -16,6 +16,7 @@ from tests.jobs.helpers import killed_while, never_ends, worker_lock
 from tests.support.cast import one
 from tests.support.forked import until
 from tests.support.log import log_entries
+from tests.support.machine import PATIENCE
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import audit_log
 from xiqiao.core.clock import now
@@ -233,7 +234,7 @@ def working(app):
         yield
     finally:
         stop.set()
-        thread.join(timeout=30)
+        thread.join(timeout=PATIENCE)
 
 
 @pytest.mark.both_engines
@@ -250,7 +251,7 @@ def test_heartbeat_keeps_the_worker_lock_during_a_long_job(app, monkeypatch):
     queue_due_job()
     with working(app):
         try:
-            assert began.wait(30)
+            assert began.wait(PATIENCE)
             long_after = now() + 3 * lock.DEAD_AFTER
             until(lambda: worker_lock().seen_at > long_after)
         finally:

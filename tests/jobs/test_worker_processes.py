@@ -8,6 +8,7 @@ import pytest
 
 from tests.jobs.helpers import never_ends, worker_lock
 from tests.support.forked import forked, until
+from tests.support.machine import PATIENCE
 from xiqiao.commands.worker import run_worker
 from xiqiao.launch import processes
 
@@ -16,7 +17,7 @@ def exit_code_after_sigterm(process, is_ready):
     try:
         until(is_ready)
         process.terminate()
-        process.join(20)
+        process.join(PATIENCE)
     finally:
         process.kill()
     return process.exitcode

@@ -23,6 +23,7 @@ from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Locator
 from tests.clock import BROWSER_SCRIPT, machine_time
 from tests.journeys.hands import type_over
 from tests.journeys.server import Server
+from tests.support.machine import PATIENCE
 from tests.support.visitor import Visitor
 from xiqiao.accounts.sign_in.devices import DEVICE_COOKIE
 from xiqiao.demo.township import PASSWORD
@@ -55,10 +56,9 @@ DRAW = """async path => {
   await isThere;
   return answer.status;
 }"""
-#: Milliseconds. A busy machine may take long; a story that goes well never waits so long.
-PATIENCE = 20_000
+PATIENCE_MS = 1000 * PATIENCE
 
-expect.set_options(timeout=PATIENCE)
+expect.set_options(timeout=PATIENCE_MS)
 
 
 class BrowserUser:
@@ -72,7 +72,7 @@ class BrowserUser:
             base_url=house.address, viewport=measures(size), locale="zh-CN", timezone_id="Asia/Shanghai", **options
         )
         self.context.add_init_script(BROWSER_SCRIPT)
-        self.context.set_default_timeout(PATIENCE)
+        self.context.set_default_timeout(PATIENCE_MS)
         self.context.on("page", self._watch)
         self.page: Page = self.context.new_page()
         self.has_scripts = options.get("java_script_enabled", True)
@@ -166,7 +166,7 @@ class BrowserUser:
 
     def comes_true(self, expression: str) -> None:
         """Wait until the expression is true. It may be a promise, which `wait_for_function` takes for true."""
-        for _ in range(PATIENCE // 100):
+        for _ in range(PATIENCE_MS // 100):
             if self.page.evaluate(expression):
                 return
             self.page.wait_for_timeout(100)

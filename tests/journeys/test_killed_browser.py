@@ -8,7 +8,7 @@ from playwright.sync_api import Error, expect
 from sqlalchemy import select
 
 from tests.clock import BROWSER_SCRIPT
-from tests.journeys.browser_user import PATIENCE, let_in
+from tests.journeys.browser_user import PATIENCE_MS, let_in
 from tests.journeys.helpers import ARGUMENTS
 from tests.meetings.helpers import started
 from tests.support.browser import chromium
@@ -24,7 +24,7 @@ def own_browser(browser, house, profile):
         profile, executable_path=chromium(), args=ARGUMENTS, base_url=house.address, locale="zh-CN"
     )
     context.add_init_script(BROWSER_SCRIPT)
-    context.set_default_timeout(PATIENCE)
+    context.set_default_timeout(PATIENCE_MS)
     let_in(context, house, "feng")  # whoever comes back after that signs in anew
     try:
         yield context.pages[0]

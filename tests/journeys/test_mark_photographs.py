@@ -94,7 +94,7 @@ def test_failed_photograph_upload_does_not_block_submitting_the_sheet(walker, ho
     tap(gu, "站点标识", "不扣")
     choose(gu, "站点标识", noisy_photograph(1, SMALL))
     gu.press("提交")
-    expect(gu.page.locator("[data-outcome]")).to_contain_text("✓ 已提交", timeout=30_000)
+    expect(gu.page.locator("[data-outcome]")).to_contain_text("✓ 已提交")
     gu.sees("有 1 张照片没有传上去：1 站点标识")
     gu.look("handed-in")
     gu.follow("站点")

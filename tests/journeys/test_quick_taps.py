@@ -7,6 +7,7 @@ from sqlalchemy import select
 from tests.journeys import quick_taps as places
 from tests.journeys.hands import noisy_photograph
 from tests.journeys.quick_taps import assert_same_as_reload, choose, comes_to_rest, lose_response, opened, tap
+from tests.support.machine import PATIENCE
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
 from xiqiao.files.models import File
 from xiqiao.meetings.models import Meeting, RecordFile
@@ -85,7 +86,7 @@ def test_upload_and_a_press_take_turns(walker, house):
         feng.page.locator("#file").set_input_files(
             {"name": "丁.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.4"}
         )
-        assert is_stored.wait(20)
+        assert is_stored.wait(PATIENCE)
         tap(feng, "button:has-text('删除：甲')")
     feng.sees("已删除 甲")
     expect(feng.page.locator("#papers li")).to_contain_text(["乙", "丙", "丁"])
@@ -109,7 +110,7 @@ def test_files_chosen_during_an_upload_are_stored_or_named(walker, house, place,
     feng = opened(walker, house, place)
     with house.late(path) as is_stored:
         choose(feng, field, PAGES[0])
-        assert is_stored.wait(20)
+        assert is_stored.wait(PATIENCE)
         choose(feng, field, *HEICS, PAGES[1])
         choose(feng, field, PAGES[2])
     feng.sees("已添加 3 ")
@@ -122,7 +123,7 @@ def test_form_that_leaves_the_page_is_held_back_during_an_upload(walker, house):
     feng = opened(walker, house, places.open_tasks)
     with house.late("/photographs") as is_stored:
         choose(feng, "#photo", PAGES[0])
-        assert is_stored.wait(20)
+        assert is_stored.wait(PATIENCE)
         tap(feng, ".followed li button")
         feng.sees("照片还在上传")
     feng.sees("已添加 1 张")
@@ -189,7 +190,7 @@ def test_enter_in_a_caption_takes_its_turn_after_an_upload(walker, house):
     for number, caption in enumerate(("会场", "")):
         with house.late("/photographs") as is_stored:
             choose(feng, "#photo", PAGES[number])
-            assert is_stored.wait(20)
+            assert is_stored.wait(PATIENCE)
             feng.page.locator(CAPTION).fill(caption)
             feng.page.keyboard.press("Enter")
             assert feng.page.locator(".htmx-request").count() == 0
@@ -205,7 +206,7 @@ def test_turn_ends_when_an_upload_replaces_the_form_that_is_saving(walker, house
     method = feng.context.new_cdp_session(feng.page)
     with feng.page.expect_response("**/words"), house.late("/photographs") as is_stored:
         choose(feng, "#photo", PAGES[0])
-        assert is_stored.wait(20)
+        assert is_stored.wait(PATIENCE)
         feng.page.locator(CAPTION).fill("会场")
         tap(feng, "#main textarea")
         method.send("Input.imeSetComposition", {"text": "sanhui", "selectionStart": 6, "selectionEnd": 6})

@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 from sqlalchemy import select
 
 from tests.journeys.judging import begun, calm, card, line, marks_of, tap, versions
+from tests.support.machine import PATIENCE
 from xiqiao.appraisal.sheets.models import ScoreSheet
 
 
@@ -123,7 +124,7 @@ class TestWithoutANetwork:
         house.server.app = break_off
         tap(gu, "无障碍与适老", "B")
         line(gu, "待上传 1")
-        assert is_cut_off.wait(20)
+        assert is_cut_off.wait(PATIENCE)
         assert stored[0] == {"无障碍与适老": "B"}, "the phone has not heard of it"
         tap(gu, "公开栏", "−1")
         line(gu, "待上传 2")

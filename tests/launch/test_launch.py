@@ -20,7 +20,8 @@ from sqlalchemy import text
 
 from tests.accounts.access import activate
 from tests.support import engines
-from tests.support.forked import PATIENCE, forked, until
+from tests.support.forked import forked, until
+from tests.support.machine import PATIENCE
 from tests.support.ports import free_port, is_listening, status_of
 from tests.support.visitor import Visitor
 from xiqiao import create_app, serving
@@ -197,7 +198,7 @@ def ended(started):
     """What it said. All that it started goes too: a child that lived on would hold the pipe open for ever."""
     with suppress(ProcessLookupError):
         os.killpg(started.pid, signal.SIGKILL)
-    return started.communicate(timeout=30)[0].decode()
+    return started.communicate(timeout=PATIENCE)[0].decode()
 
 
 @pytest.fixture(params=[1, 2], ids=["one process", "two processes"])
@@ -214,7 +215,7 @@ def test_server_and_worker_start_with_one_command_and_stop_on_a_signal(tmp_path,
         assert (worker_of(tmp_path) == started.pid, status_of(port, "/readyz")) == (process_count == 1, 200)
         with closing(sqlite3.connect(tmp_path / "xiqiao.sqlite3")) as reader:  # keeps SQLite from tidying up by itself
             reader.execute("SELECT * FROM worker").fetchall()
-            stop_both(started.pid, port, tmp_path, lambda: started.wait(timeout=30))
+            stop_both(started.pid, port, tmp_path, lambda: started.wait(timeout=PATIENCE))
             assert not (tmp_path / "xiqiao.sqlite3-wal").stat().st_size, "the last checkpoint is missing"
         assert worker_of(tmp_path) is None
     finally:
@@ -225,7 +226,7 @@ def test_server_and_worker_start_with_one_command_and_stop_on_a_signal(tmp_path,
 def test_stop_signal_ends_both_granian_and_the_worker(new_instance, launched_here, monkeypatch):
     monkeypatch.setattr(serving, "PROCESSES", 1)  # each of them reads the program anew
     started, port, said = launched_here(DEMO="0", SERVER="granian")
-    stop_both(started.pid, port, new_instance, lambda: started.join(30) or started.exitcode)
+    stop_both(started.pid, port, new_instance, lambda: started.join(PATIENCE) or started.exitcode)
     assert "Traceback" not in said.read_text("utf-8")
 
 
@@ -237,7 +238,7 @@ def stop_both(launcher, port, folder, exit_code):
         os.killpg(launcher, signal.SIGINT)
         os.killpg(launcher, signal.SIGTERM)
     assert exit_code() == 0
-    until(lambda: not any(child.is_running() for child in family), 30)  # the system reaps orphans a moment later
+    until(lambda: not any(child.is_running() for child in family))  # the system reaps orphans a moment later
 
 
 def worker_of(folder) -> int | None:
@@ -279,7 +280,7 @@ def test_launcher_restarts_a_killed_server_and_leaves_no_children_when_killed_it
     assert status_of(port, "/healthz") == 200
     family = launcher.children(recursive=True)
     started.kill()
-    until(lambda: not any(child.is_running() for child in family), 30)
+    until(lambda: not any(child.is_running() for child in family))
 
 
 @pytest.fixture
@@ -415,7 +416,7 @@ def test_development_server_reloads_on_a_file_change_unless_the_code_is_broken(
     until(lambda: "SyntaxError" in said.read_text("utf-8"))
     assert status_of(port, "/healthz") == 200
     module.write_text("")
-    started.join(60)
+    started.join(PATIENCE)
     assert f"begins anew: {sys.executable}" in said.read_text("utf-8")
 
 
@@ -473,7 +474,7 @@ def test_public_mode_starts_no_worker_and_serves_only_outward_urls(new_instance,
     forks = 0 if process_count == 1 else process_count
     until(lambda: len(psutil.Process(started.pid).children()) == forks)  # no worker; the preparation ends
     started.terminate()
-    started.join(30)
+    started.join(PATIENCE)
     assert started.exitcode == 0
     for words in ("对外服务：http://127.0.0.1", "/feeds/<code>.ics", "public_url"):
         assert words in said.read_text("utf-8")

@@ -10,7 +10,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.support.forked import PATIENCE, forked
+from tests.support.forked import forked
+from tests.support.machine import PATIENCE
 from xiqiao import cli, config
 from xiqiao.config import BadSettings, instance_folder, load_settings
 from xiqiao.core.http.hosts import why_not_listen

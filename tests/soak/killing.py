@@ -9,6 +9,7 @@ from http.client import HTTPException
 from bench.client import Browser
 from bench.serving import Server
 from tests.support.forked import until
+from tests.support.machine import PATIENCE
 
 
 class Writer:
@@ -16,7 +17,7 @@ class Writer:
 
     def __init__(self, login):
         self.login = login
-        self.browser = Browser(0, timeout=10)
+        self.browser = Browser(0, timeout=PATIENCE)
         self.answers = 0
 
     def arrive(self, port):

@@ -10,6 +10,7 @@ from functools import partial
 
 from tests.support.cast import account
 from tests.support.forked import forked, until
+from tests.support.machine import PATIENCE
 from xiqiao.audit.queries import first_fault
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -22,7 +23,7 @@ WRITERS = 8
 def count_up(app, times, go=None):
     """Read a number, add one, write it back, in the program's own transactions."""
     if go is not None:
-        go.wait(30)
+        go.wait(PATIENCE)
     for _ in range(times):
         with app.app_context():
             suggestion = db.session.get_one(Suggestion, 1)
@@ -73,7 +74,7 @@ def test_concurrent_processes_do_not_lose_updates(app, amount, tmp_path):
 
 def edit_with_version(app, times, go):
     """As two people with the same form: an edit counts only if nobody saved since it was drawn."""
-    go.wait(30)
+    go.wait(PATIENCE)
     outcomes = Counter()
     for _ in range(times):
         with app.app_context():
@@ -104,7 +105,7 @@ def test_concurrent_threads_neither_lose_updates_nor_starve(app, amount):
     left, turns, lock = [times], Counter(), threading.Lock()
 
     def write(go):
-        go.wait(30)
+        go.wait(PATIENCE)
         while True:
             with lock:
                 if left[0] == 0:

@@ -14,6 +14,7 @@ from tests.calendar.helpers import published
 from tests.members.people import enrol
 from tests.support.cast import account
 from tests.support.forked import forked
+from tests.support.machine import PATIENCE
 from tests.support.visitor import Visitor
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.audit.models import Entry
@@ -42,7 +43,7 @@ def tap(app, code, event_id, verb, go):
     """Press the button that one's card leads to, as soon as everybody is ready; again while it is busy."""
     person = Visitor(app)
     token = person.token()
-    go.wait(120)
+    go.wait(PATIENCE)
     for _ in range(50):
         status = person.client.post(f"/c/{code}/events/{event_id}/{verb}", data={"csrf_token": token}).status_code
         if status != 503:

@@ -13,6 +13,7 @@ from sqlalchemy.exc import DBAPIError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
 from tests.support.database import count_of
+from tests.support.machine import PATIENCE
 from xiqiao.accounts.models import Session
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
@@ -39,12 +40,12 @@ def held_queue(app):
         with app.app_context(), own_transaction(db.engine) as session:
             session.connection()
             inside.set()
-            finished.wait(60)
+            finished.wait(PATIENCE)
 
     holder = threading.Thread(target=hold)
     holder.start()
     try:
-        assert inside.wait(30)
+        assert inside.wait(PATIENCE)
         yield
     finally:
         finished.set()

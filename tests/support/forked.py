@@ -14,6 +14,7 @@ from warnings import catch_warnings
 from flask import current_app, has_app_context
 
 from tests.support.in_place import shared
+from tests.support.machine import PATIENCE
 from xiqiao.core.db import db
 
 
@@ -36,10 +37,6 @@ def forked(act: Callable[[], object], said: Path = Path(os.devnull)) -> BaseProc
     with catch_warnings(action="ignore", category=DeprecationWarning):  # of threads, such as pytest-xdist has
         process.start()
     return process
-
-
-#: Seconds. On a busy machine the first start alone takes a minute.
-PATIENCE = 180
 
 
 def until(is_so: Callable[[], object], seconds: float = PATIENCE) -> None:

@@ -11,6 +11,8 @@ from pathlib import Path
 
 import psutil
 
+#: Seconds to wait for anything that must happen. On a busy machine a server's first start alone takes a minute.
+PATIENCE = 300
 #: Bytes that one worker needs, with its browser and its share of PostgreSQL.
 WORKER_MEMORY = 1_800_000_000
 #: More would gain little: each imports all tests, and all share the 100 connections of one PostgreSQL.

@@ -14,6 +14,7 @@ import pytest
 from openpyxl import Workbook, load_workbook
 
 from tests.support.engines import scratch
+from tests.support.machine import PATIENCE
 
 MISSING = "没有 LibreOffice：apt-get install libreoffice-calc libreoffice-writer"
 
@@ -45,7 +46,7 @@ def converted(files: Mapping[str, bytes], to: str) -> dict[str, bytes]:
             str(made),
             *map(str, sorted(given.iterdir())),
         ]
-        subprocess.run(command, check=True, capture_output=True, timeout=300)
+        subprocess.run(command, check=True, capture_output=True, timeout=PATIENCE)
         return {name: (made / f"{Path(name).stem}.{to}").read_bytes() for name in files}
 
 

@@ -4,6 +4,8 @@ import http.client
 import socket
 from contextlib import closing
 
+from tests.support.machine import PATIENCE
+
 
 def free_port():
     with socket.socket() as probe:
@@ -17,7 +19,7 @@ def is_listening(port: str) -> bool:
 
 
 def status_of(port: str, path: str) -> int:
-    with closing(http.client.HTTPConnection("127.0.0.1", int(port), timeout=30)) as connection:
+    with closing(http.client.HTTPConnection("127.0.0.1", int(port), timeout=PATIENCE)) as connection:
         connection.request("GET", path)
         answer = connection.getresponse()
         answer.read()

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from sqlalchemy.engine import URL
 
-from tests.support.machine import may_change_user, may_give_files_away
+from tests.support.machine import PATIENCE, may_change_user, may_give_files_away
 
 MISSING = "没有 PostgreSQL，这部分测试没有运行。安装：apt-get install postgresql"
 NO_RIGHT = "PostgreSQL must run as another user than root, which needs CAP_CHOWN, DAC_OVERRIDE, SETUID and SETGID"
@@ -57,7 +57,9 @@ def call(program: str, folder: Path, *arguments: str) -> None:
     rights: dict[str, Any] = {"user": account, "group": account, "extra_groups": []} if account else {}
     command = [directory / program, f"--pgdata={folder}", *arguments]
     environment = os.environ | {"LD_PRELOAD": ""}  # under libfaketime, its lock timeouts never fire
-    subprocess.run(command, check=True, stdout=subprocess.DEVNULL, cwd=folder, env=environment, timeout=120, **rights)
+    subprocess.run(
+        command, check=True, stdout=subprocess.DEVNULL, cwd=folder, env=environment, timeout=PATIENCE, **rights
+    )
 
 
 def owner() -> str | None:

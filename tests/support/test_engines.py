@@ -10,6 +10,7 @@ from sqlalchemy.exc import DataError
 
 from tests.support import engines
 from tests.support.forked import forked, until
+from tests.support.machine import PATIENCE
 from xiqiao.core.db import db
 from xiqiao.core.locking.transactions import reading
 from xiqiao.organisation.models import Unit
@@ -62,7 +63,7 @@ def test_killed_test_run_leaves_no_database_server_or_folder_behind(tmp_path):
         os.kill(os.getpid(), signal.SIGKILL)
 
     forked(run)
-    assert server.wait(60) == -signal.SIGQUIT
+    assert server.wait(PATIENCE) == -signal.SIGQUIT
     until(lambda: not folder.exists())
 
 

@@ -9,7 +9,8 @@ import segno
 
 from tests.support import engines
 from tests.support.days import stop_clock
-from tests.support.forked import PATIENCE, forked
+from tests.support.forked import forked
+from tests.support.machine import PATIENCE
 from tests.town_year.person import Person
 from xiqiao import cli, load_settings
 from xiqiao.core.clock import SHANGHAI

@@ -9,6 +9,7 @@ from sqlalchemy.exc import IntegrityError
 from tests.appraisal.papers import another_clerk, copied
 from tests.appraisal.rounds.helpers import at_hand, filled, indicator, judge_of, loaded_station, office, scoring
 from tests.support.database import count_of
+from tests.support.machine import PATIENCE
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, enter_mark
 from xiqiao.appraisal.sheets.models import Mark, PaperEntry, ScoreSheet, SheetState
 from xiqiao.appraisal.sheets.queries import effective_sheet
@@ -41,7 +42,7 @@ def at_once(app, action):
 
     def run(_):
         with app.app_context():
-            start.wait(180)
+            start.wait(PATIENCE)
             try:
                 round_, (station,) = at_hand(1, [1])
                 found = action(round_, station)

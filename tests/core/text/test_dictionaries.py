@@ -3,7 +3,8 @@
 import random
 import sys
 
-from tests.support.forked import PATIENCE, forked
+from tests.support.forked import forked
+from tests.support.machine import PATIENCE
 from xiqiao.core.text.dictionaries import strokes_of, syllables_of
 
 

@@ -8,6 +8,7 @@ import pytest
 
 from tests.matters.telling import accepted, load, reported
 from tests.support.cast import account
+from tests.support.machine import PATIENCE
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import VersionConflict
@@ -22,7 +23,7 @@ def at_once(app, acts):
 
     def run(act):
         with app.app_context():
-            start.wait(60)
+            start.wait(PATIENCE)
             try:
                 found = act()
                 db.session.commit()

@@ -17,6 +17,7 @@ from tests.jobs.helpers import never_ends
 from tests.operations.helpers import Disk
 from tests.support.days import set_age
 from tests.support.forked import forked, until
+from tests.support.machine import PATIENCE
 from xiqiao.files import store
 from xiqiao.operations.backups import actions as backup
 from xiqiao.operations.backups import databases
@@ -56,7 +57,7 @@ def test_full_disk_during_a_copy_is_reported_and_leaves_no_partial_files(app, ru
 
     with app.app_context():
         process = forked(on_a_full_disk, output_file)
-    process.join(120)
+    process.join(PATIENCE)
     assert (process.exitcode, "没有完成" in output_file.read_text("utf-8")) == (1, True), output_file.read_text("utf-8")
     assert not left_in(settings)
 
@@ -78,11 +79,11 @@ def test_interrupted_backup_leaves_no_files_once_the_next_backup_has_run(
         patch.setattr(backup, "copy_files", lambda _: never_ends(sign))
         process = forked(copies, tmp_path / "said")
     try:
-        until(sign.exists, 120)
+        until(sign.exists)
         create_backup()
         assert len(left_in(settings)) == 1  # the other's, who is at work
         os.kill(process.pid, ended_by)
-        process.join(60)
+        process.join(PATIENCE)
     finally:
         process.kill()
     assert len(left_in(settings)) == (ended_by is signal.SIGKILL)
