@@ -53,6 +53,7 @@ FAILING_SOURCES = {
     "check in SQL": TodoSource(lambda _account: (), query=wrong_query),
 }
 WORKING_SOURCE = TodoSource(working_items, query=lambda *_: select(1))
+EMPTY_SOURCE = TodoSource(working_items, query=lambda *_: select(1).where(literal(False)))
 
 
 @pytest.mark.both_engines
@@ -60,7 +61,7 @@ def test_failing_sources_become_one_item_with_the_number_in_the_log(app, person,
     monkeypatch.setattr("xiqiao.core.desk.IS_STRICT", False)
     for name, source in FAILING_SOURCES.items():
         caplog.clear()
-        monkeypatch.setattr("xiqiao.core.desk._sources", (source, WORKING_SOURCE, source))
+        monkeypatch.setattr("xiqiao.core.desk._sources", (source, WORKING_SOURCE, EMPTY_SOURCE, source))
         with app.test_request_context():
             items = list(lines_of(person("hebo")))
         assert [item.title for item in items] == ["甲", "有些待办没有读出来"], name
