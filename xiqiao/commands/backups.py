@@ -58,5 +58,5 @@ def backup_restore(name: str, yes: bool) -> None:
         former_database = restore(find_backup(name), report=click.echo)
     click.echo(f"已恢复 {name}。" + (f"原来的数据库保留在 {former_database}。" if former_database else ""))
     if not settings().is_sqlite:
-        click.echo("另外加过的 PostgreSQL 扩展、授权和数据库设置不会恢复，请数据库管理员重新加上。")
+        click.echo("另外加过的 PostgreSQL 扩展、授权和数据库设置不保证恢复，请数据库管理员重新加上。")
     click.echo(why_not_started() or "现在可以启动服务。")
