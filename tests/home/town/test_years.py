@@ -3,7 +3,7 @@
 import sys
 from collections import Counter
 
-from sqlalchemy import event, func, select, update
+from sqlalchemy import event, func, select, text, update
 
 from bench import ageing
 from xiqiao.core.db import db
@@ -39,6 +39,10 @@ def test_office_desk_does_as_much_work_after_nine_years_as_after_one(visitor, in
     for years in (1, 9):
         with in_db:
             ageing.age(years)
+            # Scale the limit down with the town. If SQLite sees all of these few records, and all final, it scans them.
+            db.session.execute(text("PRAGMA analysis_limit = 30"))
+            db.session.execute(text("ANALYZE meeting"))
+            db.session.commit()
             records[years] = db.session.scalar(select(func.count(Meeting.id)))
         work[years] = work_after_a_record_changes(office, in_db)
     assert records[9] > 8 * records[1]
