@@ -2,6 +2,7 @@
 
 from playwright.sync_api import expect
 
+from tests.clock import install_page_clock
 from tests.journeys.browser_user import PHONE
 from xiqiao.core.clock import now
 
@@ -22,7 +23,7 @@ def test_a_page_warns_before_the_sign_in_expires(walker, house):
         feng.page.clock.fast_forward(seconds * 1000)
 
     feng = walker("feng", size=PHONE)
-    feng.page.clock.install(time=now())
+    install_page_clock(feng.page, now())
     feng.open("/suggestions/new")
     feng.fill("您的意见或建议", "写了一半的话")
     feng.page.clock.fast_forward(60_000)

@@ -6,10 +6,12 @@ import pytest
 from playwright.sync_api import expect
 from sqlalchemy import select
 
+from tests.clock import install_page_clock
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import noisy_photograph
 from tests.journeys.judging import SHORT, calm, card, line, marks_of, prepare, rate, tap
 from xiqiao.appraisal.sheets.models import Photograph, ScoreSheet, SheetState
+from xiqiao.core.clock import now
 
 LOSE = "() => { window.isOldPage = true; loseStore(); }"
 
@@ -19,7 +21,7 @@ def judge(walker, house):
     prepare(house.app, *SHORT)
     judge = walker("gu", size=PHONE)
     judge.context.add_init_script(path=Path(__file__).with_name("lose_store.js"))
-    judge.page.clock.install()
+    install_page_clock(judge.page, now())
     calm(judge.open("/sheets/day#s1"))
     line(judge, "已保存")
     return judge

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.appraisal.rounds.helpers import table_read
+from tests.clock import install_page_clock
 from tests.journeys.judging import calm, line, marks_of, prepare
 from xiqiao.appraisal.rubric_files.importer import read_rubric
 from xiqiao.appraisal.rubrics.versions import lines_to_store
@@ -39,7 +40,7 @@ class Thumb:
     def __init__(self, walker, path="/sheets/day#s1"):
         self.judge = walker("gu", size="360x700", has_touch=True, is_mobile=True, reduced_motion="reduce")
         self.page = self.judge.page
-        self.page.clock.install(time=0)
+        install_page_clock(self.page, 0)
         line(self.judge.open(path), "已保存")
         self.page.wait_for_load_state("networkidle")
         self.page.clock.pause_at(600)
