@@ -14,6 +14,7 @@ from playwright.sync_api import Browser, Page
 
 from tests.clock import BROWSER_SCRIPT
 from tests.support.engines import once, scratch
+from tests.support.machine import PATIENCE
 from tests.support.ports import free_port
 from xiqiao.config import ROOT
 from xiqiao.home.manuals.library import PICTURE_DENSITY
@@ -63,6 +64,7 @@ def behind_door(browser: Browser, address: str, role: str, viewport: dict[str, i
         )
         if time_machine.escape_hatch.is_travelling():  # within a test run
             context.add_init_script(BROWSER_SCRIPT)
+        context.set_default_timeout(1000 * PATIENCE)
         page = context.new_page()
         page.goto(address)
         page.get_by_role("button", name=role).click()
