@@ -60,7 +60,7 @@ def test_restore_brings_back_the_exact_data_and_files(run, app, attachment, engi
     code, output = run("backup", "restore", name, "--yes")
     assert code == 0, output
     assert "现在可以启动服务" in output
-    assert ("扩展、授权和数据库设置不会恢复" in output) is (engine == "postgresql")
+    assert ("扩展、授权和数据库设置不保证恢复" in output) is (engine == "postgresql")
     restored_data = everything(app)
     (entry,) = set(restored_data["audit_entry"]) - set(former_data["audit_entry"])
     assert "backup.restored" in entry
