@@ -63,7 +63,7 @@ UNSEEN = re.compile(r"<(script|svg|template)\b.*?</\1>|<!--.*?-->", re.DOTALL)
 SPOKEN = re.compile(r"<(a|form|input|option)\b([^>]*)>")
 BLOCK = re.compile(r"</?(?:p|div|li|tr|h\d|dt|dd|section|summary|option|form|label|button|fieldset|caption)\b[^>]*>")
 #: Random parts of addresses, and checksums.
-RANDOM = re.compile(r"(?<![\w-])(?=[\w-]*\d)(?=[\w-]*[a-z])(?:[\w-]{12,}|[0-9a-f]{8}(?![\w-]))", re.ASCII)
+RANDOM = re.compile(r"(?<![\w-])(?=[\w-]*\d)(?=[\w-]*[a-z])(?:[\w-]{12,}|[0-9a-f]{8}(?![\w-]))|(?<=\?v=)\w+", re.ASCII)
 
 
 def text_of(html):
