@@ -320,7 +320,8 @@ def test_papers_about_public_access_name_the_list_and_the_right_by_the_rules_in_
             if in_force(definition) != value:
                 set_rule(definition, value)
         for path in ("/first-week/phones", "/privacy"):
-            assert [text in lin.open(path) for text in ("姓名名单", "回复参加或请假")] == expected, path
+            paper = lin.open(path).words.rpartition("政务网络管理部门")[2]  # the advice above it describes both cases
+            assert [text in paper for text in ("姓名名单", "回复参加或请假")] == expected, path
 
 
 def test_obsolete_reply_is_not_shown_and_survives_taking_back(scene):
