@@ -128,6 +128,9 @@ def _take_attendance(page: Page, address: str, camera: Camera) -> None:
     page.get_by_label("开始").fill("00:00")
     page.get_by_role("textbox", name="地点").fill("东一党群服务站")
     press(page, "存为草稿")
+    control(page, "(就在|发布)").wait_for()
+    if control(page, "就在").is_visible():  # today is a holiday
+        press(page, "就在")
     press(page, "发布")
     control(page, "登记到场").click()
     control(page, "全选").click()
