@@ -10,6 +10,7 @@ from tests.calendar.helpers import edit, loaded, published, run_jobs
 from tests.meetings.duties.helpers import bare
 from tests.support.actions import cancel_event, restore_event
 from tests.support.cast import member, unit
+from tests.support.days import stop_clock
 from tests.support.undo import undo_link
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.joint_days import PAIR
@@ -53,6 +54,18 @@ def test_change_leads_to_a_warning_while_a_guest_still_meets_alone(visitor):
         assert (warning in page, f"东一、{warning}" in page, f"{path}/text" in page) == (True, False, True), form
     assert "还没有接到通知" not in decide(visitor("wen"), path, guest="东二")
     assert host.fill_in(f"{path}/move", reason="天晴", starts="14:30").location == f"{path}/text"
+
+
+def test_list_of_the_day_warns_of_a_guest_that_still_meets_alone(visitor, monkeypatch):
+    published("东一", DAY)
+    joint = published("东二", DAY, audience=["东一", "东二"], co_holders=[unit("东一")])
+    wen, url = visitor("wen"), f"/calendar/day/{DAY.year}/{DAY.month}/{DAY.day}?scope=mine"
+    page = decide(wen, f"/calendar/events/{joint.id}")
+    assert "东二的联合主题党日" not in wen.open(url)
+    wen.fill_in(undo_link(page))
+    assert "东二的联合主题党日：东一的党员还没有接到通知" in wen.open(url)
+    stop_clock(monkeypatch, loaded(joint.id).ends_at)
+    assert "东二的联合主题党日" not in visitor("wen").open(url)
 
 
 def test_notice_names_all_guests_and_the_new_place_in_one_sentence(visitor):
