@@ -113,3 +113,5 @@ def test_cancelled_joint_day_stays_on_the_desk_until_its_host_has_a_party_day(vi
     assert [line[2] for line in todo("feng", "请恢复或改期")] == [path]
     published("东一", DAY.replace(day=19))
     assert todo("feng", "请恢复或改期") == []
+    cancel_event(loaded(own.id), "自己也不办了")
+    assert todo("wen", "请恢复或改期") == []

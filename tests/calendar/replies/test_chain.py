@@ -164,7 +164,7 @@ def test_pasting_a_newer_chat_list_can_change_a_reply_from_attending_to_excused(
     feng.submit(feng.post(path, text="1. 关树根\n2. 李丽华\n3. 麦小苗\n4. 郭美玲 请假"), path, status=303)
     open_lines = ["6. 罗耀祥 请假", "7. 郭美玲", "8. 黄国权 ✗", "9. 阿坤"]
     text = "1. 关树根\n2. 李丽华 请假 发烧\n3. 麦小苗\n4. 何炳坤\n5. 麦小苗 临时有事请假\n" + "\n".join(open_lines)
-    page = feng.post(path, text=text)
+    page = feng.post(path, text=text, from_list="y")
     assert "有变化：李丽华由参加改为请假；麦小苗由参加改为请假。" in page
     assert f"不选就不登记：{'；'.join(open_lines)}。" in page
     assert f"还有 4 行没有登记：{'；'.join(open_lines)}。" in feng.open(feng.submit(page, path).location)

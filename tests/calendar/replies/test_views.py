@@ -4,14 +4,14 @@ import re
 
 import pytest
 
-from tests.calendar.answers import activity, answer, came, enter, excuse, member, replies
+from tests.calendar.answers import activity, answer, came, enter, excuse, member, replies, rows
 from tests.calendar.helpers import invited, published, put_off
 from tests.support.actions import cancel_event
 from tests.support.cast import unit
 from tests.support.days import soon
 from tests.support.log import logged
 from xiqiao.calendar.days.texts import short_day
-from xiqiao.calendar.models import Answer
+from xiqiao.calendar.models import Answer, SignUp
 from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.core.clock import now, today
 
@@ -225,6 +225,7 @@ def test_recorder_manages_sign_ups_for_members_even_after_the_deadline(visitor):
 
 def test_co_hosting_branch_manages_sign_ups_only_for_its_own_members(visitor):
     event = activity("谭永福", capacity=None, unit="东二", audience=["东一", "东二"], co_holders=[unit("东一")])
+    rows(SignUp, event)[0].promoted_at = now()
     feng, path = visitor("feng"), path_of(event, "sign-ups")
     assert "谭永福" not in feng.open(path_of(event, "replies"))
     assert "只能代本单位的党员报名" in feng.post(path, names="何炳坤、苏雪梅")

@@ -68,6 +68,8 @@ def test_chair_and_recorder_are_offered_in_their_own_branch_unless_they_may_be_o
         assert own_offers(first) == offers, chair
     loaded(second_id).recorder_id = member("温家兴").id
     assert [name for name, _ in own_offers(first)] == ["何炳坤"]
+    loaded(second_id).recorder_name, loaded(second_id).recorder_id = "潘秀珍", None
+    assert [name for name, _ in own_offers(first)] == ["何炳坤"], "an unlinked name is on both rolls"
 
 
 def begun_with(visitor, in_db, text, *guests):
