@@ -1,10 +1,13 @@
 import pytest
 
-from tests.calendar.helpers import AUGUST, FIFTH, SEPTEMBER, Apart, at, drawn_up, minutes
+from tests.calendar.helpers import AUGUST, FIFTH, SEPTEMBER, Apart, at, drawn_up, minutes, published
 from tests.calendar.notice_texts import enter_notice
+from tests.calendar.planning.helpers import SOON
 from tests.support import cast
+from tests.support.cast import one, unit
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.calendar.events.series import Series, new_series
+from xiqiao.calendar.models import Kind, Theme
 from xiqiao.calendar.series.actions import plan_series
 from xiqiao.core.db import db
 from xiqiao.core.desk import lines_of
@@ -86,3 +89,20 @@ def visitor(app, context):
         return made
 
     return make
+
+
+@pytest.fixture
+def ids(context):
+    """What forms name by number."""
+    return {
+        "theme_id": one(Theme, name="主题党日").id,
+        "kinds": [one(Kind, key="party_day").id],
+        "east": unit("东一").id,
+        "village": unit("樵东村").id,
+    }
+
+
+@pytest.fixture
+def stored(context):
+    """A published event of 东一, as its number."""
+    return published("东一", SOON, title="试验的主题党日").id

@@ -22,7 +22,7 @@ from werkzeug.middleware.http_proxy import ProxyMiddleware
 
 from tests.appraisal.papers import FULL, fields
 from tests.appraisal.rounds.helpers import scoring
-from tests.calendar.pages.helpers import NEW, SOON
+from tests.calendar.planning.helpers import NEW, SOON
 from tests.files.words import word
 from tests.imports.books import HE, HEAD, book
 from tests.meetings.ready import ready

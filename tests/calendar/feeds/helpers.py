@@ -1,11 +1,18 @@
-"""Feeds made for tests: the four events of `ics/00_good.ics`, told as FeedEvents."""
+"""The four events of `ics/00_good.ics` as FeedEvents, and feeds that are read at their real addresses."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime
 from pathlib import Path
 
+from flask import current_app
+
+from tests.calendar.helpers import apart
+from tests.support import cast
+from tests.support.cast import account, one
+from xiqiao.calendar.feeds.actions import make_feed
 from xiqiao.calendar.feeds.ical import FeedEvent, FeedStatus, render_feed
-from xiqiao.core.clock import SHANGHAI
+from xiqiao.calendar.models import Theme
+from xiqiao.core.clock import SHANGHAI, now
 
 #: Composed for the project's design notes; `expected.csv` says which fault each has and what seven parsers did with it.
 SEEDED = Path(__file__).parents[1].joinpath("ics")
@@ -46,3 +53,17 @@ EVENTS = (PARTY_DAY, CANCELLED, WHOLE_DAY, MONTHLY)
 
 def feed(*events):
     return render_feed(NAME, events or EVENTS)
+
+
+LOGIN, NAME = "hebo", "何炳坤"
+
+
+def subscribed(kind, login=LOGIN, unit=None, about=None):
+    """Make a feed of this person's, as the page does."""
+    theme = about and one(Theme, name=about)
+    return make_feed(kind, unit=unit and cast.unit(unit), theme=theme, by=account(login), at=now())
+
+
+def read(path, **options):
+    """Fetch a feed as a calendar program does, without cookies."""
+    return apart(current_app.test_client().open, path, **options)

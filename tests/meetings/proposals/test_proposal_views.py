@@ -2,8 +2,8 @@
 
 import re
 
+from tests.meetings.editor.vote_pages import follow, url
 from tests.meetings.helpers import loaded
-from tests.meetings.vote_pages.helpers import follow, url
 from tests.meetings.votes.helpers import swap_of
 from tests.members.people import still_on_probation
 from tests.support.log import logged_facts

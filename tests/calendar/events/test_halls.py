@@ -3,8 +3,8 @@
 import pytest
 from sqlalchemy import select, update
 
+from tests.calendar.feeds.helpers import read, subscribed
 from tests.calendar.helpers import edit, events_of, loaded, told_of
-from tests.calendar.subscriptions.helpers import read, subscribed
 from tests.support.cast import one
 from tests.support.days import soon
 from xiqiao.calendar.announcements.texts import event_text

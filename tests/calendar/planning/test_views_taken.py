@@ -3,7 +3,7 @@
 import re
 
 from tests.calendar.helpers import drawn_up, hush, invited, lecturer_named, published
-from tests.calendar.pages.helpers import SOON
+from tests.calendar.planning.helpers import SOON
 from tests.support.actions import plan_event
 from tests.support.cast import one
 from tests.support.days import soon

@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.meetings.editor.vote_pages import EDIT, fields_of, take
 from tests.meetings.helpers import loaded
-from tests.meetings.vote_pages.helpers import EDIT, fields_of, take
 from tests.meetings.votes.helpers import mark, versions
 from tests.support.log import logged_facts
 

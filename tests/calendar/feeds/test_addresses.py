@@ -3,7 +3,7 @@
 import re
 
 from tests.calendar.answers import member
-from tests.calendar.subscriptions.helpers import LOGIN, NAME, read, subscribed
+from tests.calendar.feeds.helpers import LOGIN, NAME, read, subscribed
 from tests.support.cast import account, one
 from tests.support.log import logged
 from xiqiao.accounts.cards.actions import card_of, issue_card

@@ -3,9 +3,9 @@
 import pytest
 
 from tests.calendar.answers import answer
+from tests.calendar.feeds.helpers import read, subscribed
 from tests.calendar.helpers import drawn_up, loaded, published
 from tests.calendar.loopback import SyncClient, served
-from tests.calendar.subscriptions.helpers import read, subscribed
 from tests.support.actions import cancel_event, plan_event
 from tests.support.cast import one
 from tests.support.days import soon

@@ -1,7 +1,7 @@
 """Figures are typed, answered with a sentence, and refused in place."""
 
+from tests.meetings.editor.vote_pages import EDIT, fields_of, take, url
 from tests.meetings.helpers import loaded
-from tests.meetings.vote_pages.helpers import EDIT, fields_of, take, url
 from tests.meetings.votes.helpers import line_of, mark
 from xiqiao.meetings.records.retention import retention_of
 from xiqiao.meetings.workflow.content import content_of

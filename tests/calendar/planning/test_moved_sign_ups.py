@@ -6,7 +6,7 @@ import pytest
 
 from tests.calendar.answers import activity, enter, leave
 from tests.calendar.helpers import events_of, loaded, put_off, run_jobs, told_of
-from tests.calendar.pages.helpers import SOON
+from tests.calendar.planning.helpers import SOON
 from tests.support.actions import cancel_event
 from tests.support.cast import unit
 from xiqiao.calendar.announcements.pictures import notice_picture

@@ -18,7 +18,7 @@ from tests.calendar.helpers import (
     published,
     whole_days,
 )
-from tests.calendar.pages.helpers import NEW, SOON, offered
+from tests.calendar.planning.helpers import NEW, SOON, offered
 from tests.support.actions import plan_event
 from tests.support.cast import member, one, unit
 from tests.support.visitor import links_on

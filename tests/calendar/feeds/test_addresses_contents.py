@@ -6,8 +6,8 @@ import icalendar
 import pytest
 
 from tests.calendar.answers import activity, answer, enter, leave, member
+from tests.calendar.feeds.helpers import NAME, read, subscribed
 from tests.calendar.helpers import at, drawn_up, invited, lecturer_named, loaded, published, put_off, whole_days
-from tests.calendar.subscriptions.helpers import NAME, read, subscribed
 from tests.support.actions import cancel_event, plan_event
 from tests.support.cast import one
 from tests.support.days import soon

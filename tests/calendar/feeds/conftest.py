@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.calendar.feeds.helpers import subscribed
 from tests.calendar.helpers import published
-from tests.calendar.subscriptions.helpers import subscribed
 from xiqiao.calendar.feeds.models import FeedKind
 
 

@@ -1,7 +1,7 @@
 """A vote begins with what is decided, and with the item of the agenda that it is about."""
 
+from tests.meetings.editor.vote_pages import fields_of, follow, url
 from tests.meetings.helpers import loaded
-from tests.meetings.vote_pages.helpers import fields_of, follow, url
 from tests.rulebook.rules import set_rule
 from xiqiao.meetings.votes.settings import DECISIONS
 

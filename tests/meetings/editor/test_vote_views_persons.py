@@ -1,8 +1,8 @@
 """A vote on a person knows whom it is about, asks when it was too soon, and leads on to the register."""
 
+from tests.meetings.editor.vote_pages import EDIT, fields_of, follow, take, url
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import made_ready
-from tests.meetings.vote_pages.helpers import EDIT, fields_of, follow, take, url
 from tests.meetings.votes.helpers import line_of
 from tests.members.people import still_on_probation
 from tests.support.actions import confirm

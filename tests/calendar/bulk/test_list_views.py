@@ -15,7 +15,7 @@ from tests.calendar.helpers import (
     told_of,
     whole_days,
 )
-from tests.calendar.pages.helpers import SOON
+from tests.calendar.planning.helpers import SOON
 from tests.support.actions import cancel_event, mark_held, plan_event
 from tests.support.cast import account, one, unit
 from tests.support.days import soon

@@ -7,7 +7,7 @@ import pytest
 
 from tests.calendar.answers import activity
 from tests.calendar.helpers import assert_light, events_of, invited, published
-from tests.calendar.pages.helpers import SOON
+from tests.calendar.planning.helpers import SOON
 from tests.support.actions import cancel_event
 from tests.support.visitor import links_on
 from xiqiao.core.clock import today

@@ -4,10 +4,10 @@ import re
 
 import pytest
 
+from tests.calendar.feeds.helpers import subscribed
 from tests.calendar.helpers import events_of, loaded, published, run_jobs
 from tests.calendar.notice_texts import enter_notice
-from tests.calendar.pages.helpers import SOON
-from tests.calendar.subscriptions.helpers import subscribed
+from tests.calendar.planning.helpers import SOON
 from tests.support.actions import cancel_event
 from tests.support.cast import one, unit
 from tests.support.visitor import links_on

@@ -7,7 +7,7 @@ from operator import attrgetter
 import pytest
 
 from tests.calendar.helpers import events_of, published
-from tests.calendar.pages.helpers import offered
+from tests.calendar.planning.helpers import offered
 from tests.support.cast import one, unit
 from tests.support.undo import assert_undo_restores
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
