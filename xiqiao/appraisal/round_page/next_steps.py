@@ -35,7 +35,7 @@ from xiqiao.appraisal.stations.queries import places_to_enter
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.display.buttons import Button
-from xiqiao.core.display.formatting import first_five
+from xiqiao.core.display.formatting import day, first_five
 from xiqiao.core.labels import TownText
 from xiqiao.organisation.town_names import town_wording
 
@@ -144,7 +144,7 @@ def _reviewing_step(round_: Round) -> DueStep:
     if may("read_objections") and (count := count_open_objections(round_)):
         return DueStep(f"{count} 件异议待答复", [act_on(round_, "答复异议", endpoint="objection.index")])
     if not may("read_results", round_):
-        text = "已签字，星级已生效" if round_.is_signed else round_.switches.explanation
+        text = _signed_text(round_) if round_.is_signed else round_.switches.explanation
         return DueStep(text, list(_general_acts(round_)))
     if round_.stage is Stage.DELIBERATING and not round_.is_signed and (count := count_undecided_recusals(round_)):
         return DueStep(f"还有 {count} 项回避没有认定", [act_on(round_, "查看评审组", endpoint="panel.show")])
@@ -166,8 +166,14 @@ def _reviewing_step(round_: Round) -> DueStep:
             changes = "，".join(changes_since_signing(round_, results))
             cause = f"星级有变化：{changes}" if changes else "名单在签字以后改动过"
             return DueStep(f"{cause}。请打印新的名单，重新签字", is_signing=True)
-        return DueStep("已签字，星级已生效", [Button("现有星级", url_for("star.index"))])
+        return DueStep(_signed_text(round_), [Button("现有星级", url_for("star.index"))])
     return _signing_step(round_, results)
+
+
+def _signed_text(round_: Round) -> str:
+    if round_.stars_since and round_.stars_since != round_.signed_on:
+        return f"已签字，星级已生效，有效期仍从{day(round_.stars_since)}算起"
+    return "已签字，星级已生效"
 
 
 def _confirmation_step(round_: Round, stage_to_sign: Stage, sign_off: SignOff) -> DueStep:

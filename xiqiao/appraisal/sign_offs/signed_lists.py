@@ -11,6 +11,7 @@ from xiqiao.appraisal.results.models import Decision, ResultSet
 from xiqiao.appraisal.results.queries import refuse_outdated, valid_set
 from xiqiao.appraisal.results.review import SIGNED_LIST, decide_as_computed
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.settings import SIGNING_CORRECTION
 from xiqiao.appraisal.sign_offs.actions import prepare_sign_off
 from xiqiao.appraisal.sign_offs.blockers import star_blockers
 from xiqiao.audit.models import Entry
@@ -48,6 +49,9 @@ def _register_signing(round_: Round, results: ResultSet, signed_on: date, *, by:
     earliest = round_.signed_on or clock.local(round_.stage_since).date()
     if not earliest <= signed_on <= clock.local(at).date():
         raise RuleBroken(f"签字日期要在{day(earliest)}到今天之间。", "met_on")
+    is_unsigned = round_.signed_on is None
+    if round_.stars_since is None or (is_unsigned and signed_on <= round_.stars_since + SIGNING_CORRECTION):
+        round_.stars_since = signed_on
     round_.signed_on = signed_on
     round_.signed_by_name = by.name
     round_.signed_number = results.number
