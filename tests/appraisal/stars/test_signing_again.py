@@ -3,13 +3,15 @@
 from datetime import date
 
 import pytest
+from flask_migrate import downgrade, upgrade
 
 from tests.appraisal.corrections.helpers import ADVANCE, ROUND, SIGNING
 from tests.appraisal.results.helpers import adjusted
 from tests.appraisal.rounds.helpers import loaded, loaded_station
-from tests.appraisal.short import hand_in, short_round
+from tests.appraisal.short import hand_in, second_round, short_round
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.stars.actions import present_record
+from xiqiao.operations.schema import MIGRATIONS
 
 SIGNED_ON = date(2028, 6, 12)
 
@@ -52,3 +54,13 @@ def test_signing_again_after_a_veto_keeps_the_last_day_and_the_due_check(in_db, 
     page = lin.open("/stations/2/star")
     assert "现为五星，有效期到2031年6月11日" in page
     assert ("待年度复核" in page) == is_recheck_due
+
+
+@pytest.mark.both_engines
+def test_upgrade_counts_the_stars_of_a_signed_round_from_its_signature(in_db):
+    in_db(second_round)
+    in_db(lambda: downgrade(str(MIGRATIONS), "0122"))
+    in_db(lambda: upgrade(str(MIGRATIONS)))
+    with in_db:
+        assert [loaded(key).stars_since for key in (1, 2)] == [SIGNED_ON, None]
+        assert present_record(loaded_station(1)).valid_until == date(2031, 6, 11)
