@@ -148,6 +148,24 @@ def test_restore_survives_an_extension_default_privileges_and_a_grant_to_a_missi
         assert contents(app) == before
 
 
+def test_superuser_restores_a_backup_with_a_view_on_an_untrusted_extension(town, url):
+    move(url)
+    name = make_url(url).database
+    superuser = create_engine(engines.administration().url.set(database=name), poolclass=NullPool)
+    with superuser.begin() as connection:
+        connection.exec_driver_sql(f"ALTER ROLE {name} SUPERUSER; CREATE EXTENSION pg_stat_statements")
+        connection.exec_driver_sql("CREATE VIEW slow_queries AS SELECT query FROM pg_stat_statements")
+    with in_use() as app:
+        before = contents(app)
+        backup_name = Path(run(app, "backup", "create").strip()).name
+        with superuser.begin() as connection:
+            connection.exec_driver_sql("DROP VIEW slow_queries; UPDATE account SET name = '别人'")
+        run(app, "backup", "restore", backup_name, "--yes")
+        assert contents(app) == before
+    with superuser.connect() as connection:
+        assert connection.scalar(text("SELECT to_regclass('slow_queries')")) == "slow_queries"
+
+
 def test_restoring_a_postgresql_backup_on_sqlite_asks_for_database_url(town, url):
     move(url)
     config = town / "config.toml"
