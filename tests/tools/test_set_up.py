@@ -67,6 +67,7 @@ def test_virtualenv_is_reused_unless_it_is_broken(set_up, has_pip, stamp, done):
     [
         ("ERROR: Could not install packages: [Errno 28] No space left on device", "磁盘已满"),
         ("ERROR: No matching distribution found for granian==2.8.7", "没有适合这台机器（）的 granian==2.8.7"),
+        ("ERROR: No matching distribution found for lxml==6.0.2", "先删除 .venv"),
         ("WARNING: Retrying (Retry(total=4))\nERROR: No matching distribution found for flask==3.1.3", "检查网络"),
         ("", "检查网络"),
     ],
