@@ -213,8 +213,9 @@ def qr_code(url):
 
 def assert_light(reader, page):
     """Check that an old telephone can bear the page: its elements, and its compressed bytes with the style sheet."""
-    with reader.open(re.search(r'/assets/[^"]+app\.css', page.html)[0]).response as style:
-        assert len(gzip.compress(page.html.encode())) + len(gzip.compress(style.data)) <= 14 * 1024
+    address = re.search(r'/assets/[^"]+app\.css', page.html)[0]
+    style = apart(reader.client.get, address, headers={"Accept-Encoding": "gzip"})
+    assert len(gzip.compress(page.html.encode(), compresslevel=9)) + len(style.data) <= 14 * 1024
     assert len(page.document.elements) <= 800
 
 

@@ -33,11 +33,13 @@ def test_assets_are_public_compressed_and_cached_as_immutable(app):
 def test_member_home_page_stays_within_its_size_budget(visitor):
     hebo = visitor("hebo")
     page = hebo.open("/")
-    assert hebo.client.get("/", headers={"Accept-Encoding": "gzip"}).headers["Content-Encoding"] == "gzip"
+    accepted = {"Accept-Encoding": "gzip"}
+    served = hebo.client.get("/", headers=accepted)
+    assert served.headers["Content-Encoding"] == "gzip"
     (address,) = re.findall(r'<link rel="stylesheet" href="([^"]+)"', page.html)
-    style = len(gzip.compress(hebo.client.get(address).data))
+    style = len(hebo.client.get(address, headers=accepted).data)
     assert style <= STYLE
-    assert style + len(gzip.compress(page.html.encode())) <= FIRST_PAGE
+    assert style + len(served.data) <= FIRST_PAGE
 
 
 def test_sign_in_page_with_its_styles_stays_within_its_size_budget(visitor):
