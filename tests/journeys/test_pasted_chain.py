@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 from sqlalchemy import select
 
 from tests.calendar.helpers import published
+from tests.clock import install_page_clock
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import type_chinese
 from tests.support.cast import account
@@ -31,8 +32,9 @@ def wen(walker, event_id):
     return person
 
 
-def test_pasting_shows_the_check_and_entering_returns_to_the_list_of_the_day(wen, house, event_id):
+def test_pasting_needs_no_click_into_the_field_and_entering_returns_to_the_list_of_the_day(wen, house, event_id):
     wen.page.keyboard.press("Control+V")
+    wen.press("核对接龙")
     wen.press("修改接龙")
     expect(wen.field("粘贴接龙")).to_have_value("#接龙\n1. 何炳坤")
     assert house.ask(select(Reply).filter_by(event_id=event_id)) == []
@@ -42,12 +44,12 @@ def test_pasting_shows_the_check_and_entering_returns_to_the_list_of_the_day(wen
     wen.sees("复制东二的通知")
 
 
-def test_late_check_leaves_text_that_is_still_being_typed(wen, house):
-    with house.late("/chain"):
-        with wen.page.expect_request("**/chain"):
-            wen.page.keyboard.press("Control+V")
-        type_chinese(wen.page, ("qingjia", "请假\n2. 外村人"))
+def test_check_waits_for_its_button_and_a_left_line_keeps_the_clerk_at_the_branch(wen):
+    install_page_clock(wen.page, now())
+    wen.page.keyboard.press("Control+V")
+    wen.page.clock.run_for(5000)
     wen.waits_until_idle()
+    type_chinese(wen.page, ("qingjia", "请假\n2. 外村人"))
     expect(wen.field("粘贴接龙")).to_have_value("#接龙\n1. 何炳坤请假\n2. 外村人")
     wen.press("核对接龙")
     wen.press("登记回复")
