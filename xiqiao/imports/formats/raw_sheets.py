@@ -33,6 +33,8 @@ class RawSheet:
     is_too_wide: bool = False
     #: Paragraphs after the last table of a Word file.
     texts_below: Sequence[str] = ()
+    #: Whether such paragraphs were dropped.
+    had_texts_below: bool = False
 
     @property
     def by_number(self) -> dict[int, list[Any]]:

@@ -57,7 +57,7 @@ def without_private_data(sheet: RawSheet, headers: HeaderMatcher) -> RawSheet:
             private_indexes = private_in_sheet | private_in_block
         cleaned_cells = [cleaned_cell(cell, is_private=index in private_indexes) for index, cell in enumerate(cells)]
         rows.append((number, is_hidden, cleaned_cells))
-    return replace(sheet, rows=rows, texts_below=())
+    return replace(sheet, rows=rows, texts_below=(), had_texts_below=sheet.had_texts_below or bool(sheet.texts_below))
 
 
 def _repeats_header(cells: Sequence[Any], header: Header, headers: HeaderMatcher) -> bool:
