@@ -3,14 +3,16 @@
 from datetime import date
 
 import pytest
+from sqlalchemy import select
 
-from tests.calendar.helpers import drawn_up, loaded, published, put_off, whole_days
+from tests.calendar.helpers import drawn_up, edit, loaded, published, put_off, whole_days
 from tests.support.actions import cancel_event, plan_event
 from tests.support.cast import account, unit
 from tests.support.days import soon
 from tests.support.undo import assert_undo_restores
 from xiqiao.calendar.announcements.texts import event_text
-from xiqiao.calendar.models import EventState
+from xiqiao.calendar.bulk.selection import selection_of
+from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.themes.queries import kind_of
 from xiqiao.core.clock import now, today
 
@@ -138,3 +140,22 @@ def test_forms_of_an_event_begin_with_its_branch(visitor):
     for form in ("move", "cancellation", "restoration", "edit", "replies", "photographs/edit"):
         html = wen.open(f"/calendar/events/{event.id}/{form}").html
         assert html.partition("</h1>")[2].lstrip().startswith("<p>东二"), form
+
+
+def test_list_of_the_day_names_only_the_guests_that_have_joined(visitor):
+    joint = published("东一", DAY, audience=GUESTS, co_holders=[unit("东二")])
+    published("东二", DAY.replace(day=20))
+    disable("feng")
+    wen, path, row = visitor("wen"), f"/calendar/events/{joint.id}", '"单位">东一、东二<'
+    assert row not in wen.open("/calendar/day/2031/12/5?scope=mine").html
+    wen.fill_in(path, f"{path}/invitation", act="join")
+    assert row in wen.open("/calendar/day/2031/12/5?scope=mine").html
+
+
+def test_selection_with_a_joint_day_counts_events_instead_of_hosts(context):
+    events = select(Event).filter_by(day=DAY)
+    published("西一", DAY)
+    host = published("东一", DAY)
+    assert selection_of(events).units == "2 个支部"
+    edit(host, co_holders=[unit("东二")])
+    assert selection_of(events).units == "2 项活动"

@@ -4,13 +4,14 @@ import pytest
 from sqlalchemy import select, update
 
 from tests.calendar.feeds.helpers import read, subscribed
-from tests.calendar.helpers import edit, events_of, loaded, told_of
+from tests.calendar.helpers import card_path, edit, events_of, loaded, told_of
 from tests.support.cast import one
 from tests.support.days import soon
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.bulk.selection import selection_of
 from xiqiao.calendar.events.halls import local_place_text
 from xiqiao.calendar.events.series import Series
+from xiqiao.calendar.feeds.events import as_card_event
 from xiqiao.calendar.feeds.models import FeedKind
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.reminders.queries import notices_for
@@ -98,3 +99,17 @@ def test_setting_a_usual_place_applies_it_to_later_events_that_have_no_place(rep
     feng.fill_in(path, place_words="祠堂", is_usual_place="y")
     feng.fill_in(path, place_words="礼堂")
     assert places("东一") == ["地点待定", "礼堂", "祠堂", "小学", "祠堂"]
+
+
+def test_online_event_says_so_wherever_the_station_is_named(party_day, visitor):
+    party_day.online = "视频会议 123"
+    card, path = card_path(), f"/calendar/events/{party_day.id}"
+    feng = visitor("feng")
+    for url in (card, "/calendar", f"{path}/poster", f"{path}/text", f"{path}/sign-in-sheet", f"{path}/event.ics"):
+        assert f"{OWN}，线上" in feng.open(url).response.text, url
+    assert as_card_event(loaded(party_day.id)).place == f"{OWN}，线上"
+
+
+def test_event_at_the_own_station_has_the_address_of_that_station(party_day, visitor):
+    one(Place, name=OWN).address = "榕树路8号"
+    assert "地址：榕树路8号" in visitor().open(f"{card_path()}/events/{party_day.id}")

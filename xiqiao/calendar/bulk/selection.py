@@ -11,8 +11,8 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.days.texts import clock_text, last_evening, month_day
 from xiqiao.calendar.events.halls import OPEN_PLACE, own_halls
-from xiqiao.calendar.models import Event, EventState
-from xiqiao.core.db import db
+from xiqiao.calendar.models import Event, EventState, EventUnit, Part
+from xiqiao.core.db import count_where, db
 from xiqiao.organisation.models import BRANCH_FORMS
 
 
@@ -67,21 +67,28 @@ def selection_of(events: Select[Event]) -> Selection | None:
         return None
     units = {event.unit_id: event.unit for event in selected}
     has_only_branches = all(unit.form in BRANCH_FORMS for unit in units.values())
-    halls = own_halls(selected)
-    common_place = _common_value(halls.get(event.id, event.place_label) for event in selected)
+    halls = {event_id: hall for event_id, hall in own_halls(selected).items() if hall != OPEN_PLACE}
+    common_place = _common_value(event.place_label_in(halls.get(event.id)) for event in selected)
+    units_text = _units_text(
+        [unit.short_name for unit in units.values()], len(selected), has_only_branches=has_only_branches
+    )
     return Selection(
         event_and_unit_ids=[(event.id, event.unit_id) for event in selected],
         first_day=selected[0].day,
         last_day=max(event.last_day if event.has_open_day else event.day for event in selected),
         title=_common_value(event.title for event in selected),
         hours=_common_value(map(_hours_text, selected)),
-        place_label=common_place.removesuffix(OPEN_PLACE) or _common_value(event.place_label for event in selected),
-        units=_units_text(
-            [unit.short_name for unit in units.values()], len(selected), has_only_branches=has_only_branches
-        ),
+        place_label=common_place or _common_value(event.place_label for event in selected),
+        units=f"{len(selected)} 项活动" if len(units) > 1 and _has_guests(selected) else units_text,
         wants_reply=any(event.wants_reply for event in selected),
         has_published=any(event.state is not EventState.DRAFT for event in selected),
     )
+
+
+def _has_guests(events: Sequence[Event]) -> bool:
+    """Return whether some of the events are joint ones, so that counting their hosts would miss units."""
+    has_guest = Event.parts.any((EventUnit.part == Part.HOLDER) & (EventUnit.unit_id != Event.unit_id))
+    return count_where(Event, Event.id.in_([event.id for event in events]), has_guest) > 0
 
 
 def _hours_text(event: Event) -> str:

@@ -60,7 +60,14 @@ def has_open_place(event: Event) -> bool:
 
 def local_place_text(event: Event) -> str:
     """Return the place for sentences, with the unit's hall for 各支部党群服务站."""
-    return own_halls([event]).get(event.id, event.place_text)
+    return event.place_text_in(own_halls([event]).get(event.id))
+
+
+def venue_address(event: Event) -> str:
+    """Return the 地址 of the event's listed place, or of the hall that stands for it; "" if there is none."""
+    hall = halls_of([event]).get(event.id)
+    place = db.session.get(Place, hall.place_id) if hall else event.place
+    return place.address if place else ""
 
 
 def _open_on(halls: Iterable[Hall], day: date) -> list[Hall]:

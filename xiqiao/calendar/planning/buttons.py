@@ -8,9 +8,9 @@ from flask import url_for
 from xiqiao.calendar.events.actions import revocable_ids
 from xiqiao.calendar.events.dependants import is_deletable
 from xiqiao.calendar.events.queries import planner_of
-from xiqiao.calendar.guides.actions import published_guide
-from xiqiao.calendar.models import OPEN_STATES, PUBLISHED_STATES, Event, EventState
-from xiqiao.calendar.planning.steps import EventSteps
+from xiqiao.calendar.guides.actions import untaken_guide
+from xiqiao.calendar.models import PUBLISHED_STATES, Event, EventState
+from xiqiao.calendar.planning.steps import EventSteps, guide_button
 from xiqiao.calendar.queries import may_record_now
 from xiqiao.core.authority import may
 from xiqiao.core.display.buttons import Button
@@ -50,9 +50,8 @@ class EventButtons:
         if not self.may_keep:
             return
         event = self._event
-        guide = published_guide(event.nominal_day)
-        if guide and event.guide_id != guide.id and event.state in OPEN_STATES and not event.asked_at:
-            yield Button(f"取用{guide.month}月指引", self._url("guide.take"), values={})
+        if not (self._steps and self._steps.guide_button) and (guide := untaken_guide(event)):
+            yield guide_button(event, guide)
         if event.state is EventState.DRAFT and is_deletable(event):
             yield Button("撤回邀请" if event.asked_at else "删除草稿", self._url("event.discard"), {}, "danger")
         if event.state in PUBLISHED_STATES:

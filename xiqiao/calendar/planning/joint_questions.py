@@ -4,8 +4,7 @@ from dataclasses import dataclass
 
 from sqlalchemy import bindparam, select, union_all
 
-from xiqiao.calendar.days.texts import event_time_text
-from xiqiao.calendar.guides.local_facts import local_place_label
+from xiqiao.calendar.guides.local_facts import time_and_place_text
 from xiqiao.calendar.joint_days import PAIR
 from xiqiao.calendar.models import PARTY_DAY, PUBLISHED_STATES, Event
 from xiqiao.calendar.queries import WHOLE_EVENTS
@@ -28,7 +27,7 @@ class JointQuestion:
 
     @property
     def joint_text(self) -> str:
-        return "，".join(filter(None, (event_time_text(self.joint), local_place_label(self.joint))))
+        return time_and_place_text(self.joint)
 
 
 def joint_questions(event: Event) -> list[JointQuestion]:
