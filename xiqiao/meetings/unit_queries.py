@@ -3,7 +3,7 @@
 from collections.abc import Collection, Sequence
 from datetime import date
 
-from sqlalchemy import Select, or_, select
+from sqlalchemy import Select, exists, func, or_, select
 
 from xiqiao.accounts.grants.queries import local_units_looked_after, serves_several_branches
 from xiqiao.accounts.models import Account
@@ -11,8 +11,11 @@ from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.roles import BRANCH, LOCAL, OFFICE, READERS
+from xiqiao.core.storage.cache import cached
 from xiqiao.core.storage.statements import built_once
 from xiqiao.core.storage.tree_order import tree_order
+from xiqiao.meetings.models import Meeting, MeetingState
+from xiqiao.members.models import Fact
 from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitForm
 from xiqiao.organisation.queries import all_units, is_inside
 
@@ -75,6 +78,27 @@ def branches_not_enabled(unit: Unit) -> Sequence[str]:
         Unit.enabled_on.is_(None),
     )
     return db.session.scalars(branches.order_by(tree_order(Unit.path))).all()
+
+
+def later_unit_ids(year: int) -> frozenset[int]:
+    """Return the ids of the units that a past year leaves out, since they came later (docs/rules.md#the-year).
+
+    Their states cannot tell: those of a unit that was entered without a 成立日期 reach back for ever.
+    """
+    return _ids_founded_after(date(year, 12, 31)) if year < today().year else frozenset()
+
+
+@cached(Unit, Fact, Meeting)
+def _ids_founded_after(day: date) -> frozenset[int]:
+    was_town_in_use = select(Unit.id).where(Unit.enabled_on <= day).correlate(None).exists()
+    is_undated = Unit.founded_on.is_(None) & Unit.form.in_((*BRANCH_FORMS, UnitForm.GROUP))
+    unit_ids = select(Unit.id).where(
+        (Unit.founded_on > day) | (is_undated & was_town_in_use),
+        func.coalesce(Unit.enabled_on, Unit.founded_on) > day,
+        ~exists().where(Fact.unit_id == Unit.id, Fact.since <= day, Fact.superseded_at.is_(None)),
+        ~exists().where(Meeting.unit_id == Unit.id, Meeting.day <= day, Meeting.state != MeetingState.VOID),
+    )
+    return frozenset(db.session.scalars(unit_ids))
 
 
 def is_branch_or_group(unit: Unit) -> bool:
