@@ -7,9 +7,10 @@ from unittest.mock import Mock
 
 import pytest
 from flask import current_app
-from sqlalchemy import select, update
+from sqlalchemy import select, text, update
 
 from tests.jobs.helpers import killed_while, never_ends
+from tests.meetings.helpers import started
 from tests.operations.backups.helpers import stored_file
 from tests.support.cast import unit
 from tests.support.database import count_of
@@ -229,7 +230,7 @@ def test_nightly_problems_appear_on_the_admin_desk_but_chat_messages_omit_the_de
         in_db(night.nightly)
     assert in_db(lambda: db.session.scalars(select(Outbox.body)).all()) == ["请系统管理员登录，在工作台查看。"]
     assert "夜间检查发现问题" in visitor("axi").open("/")
-    assert "夜间检查发现问题" not in visitor("zhou").open("/")
+    assert "夜间检查发现问题" not in visitor("feng").open("/")
     assert visitor("axi").open("/system").words.count("/var/lib/xiqiao 快满了。") == 1
     findings.clear()
     in_db(night.nightly)
@@ -257,3 +258,13 @@ def test_nightly_job_reschedules_a_calendar_job_that_is_due_too_far_ahead(contex
     night.nightly()
     (job,) = db.session.scalars(select(Job).where(Job.kind == KEEP_UP))
     assert job.due_at <= now()
+
+
+def test_search_index_that_another_connection_changed_is_not_called_corrupt(context, settings):
+    if not settings.is_sqlite:
+        pytest.skip("only SQLite has an integrity check")
+    for name in ("东一", "东二", "西一"):
+        started(name)
+        db.session.execute(text("INSERT INTO search_text (search_text) VALUES ('optimize')"))  # as many writes would
+        db.session.commit()
+        assert faults_of_a_night() == []

@@ -15,6 +15,9 @@ from xiqiao.jobs.queue import failed_jobs
 from xiqiao.jobs.texts import JOB_NAMES
 from xiqiao.operations.settings import JOBS_LISTED, MESSAGES_LISTED
 
+#: Subject of the `NightFault` that names the records with lost attachments. It is for the office, and holds no paths.
+LOST_ATTACHMENTS = "附件丢失"
+
 
 def latest_jobs() -> Sequence[Job]:
     return db.session.scalars(select(Job).order_by(Job.id.desc()).limit(JOBS_LISTED)).all()
@@ -60,7 +63,9 @@ class NightFault(Model):
 
 
 def night_faults() -> Sequence[NightFault]:
-    return db.session.scalars(select(NightFault).order_by(NightFault.id)).all()
+    """Return the faults for the administrators, who get only one alarm for a lost attachment."""
+    faults = select(NightFault).where(NightFault.subject != LOST_ATTACHMENTS)
+    return db.session.scalars(faults.order_by(NightFault.id)).all()
 
 
 def replace_night_faults(faults: Iterable[tuple[str, str]], *, at: datetime) -> None:

@@ -26,7 +26,7 @@ def faults_of_the_next_night():
     db.session.rollback()
     with time_machine.travel(now() + timedelta(days=1)):
         nightly.nightly()
-    return [fault.subject for fault in night_faults() if fault.subject != "后台任务"]  # no worker runs here
+    return [fault.subject for fault in night_faults()]
 
 
 def rot(files, digest):
