@@ -59,3 +59,11 @@ def test_desk_of_the_clerk_has_a_link_to_the_replies_for_todays_party_day(todo):
         published(title="今日别的", **{"day": today()} | whole_days() | other)
     assert todo("feng", "今日") == [("今日党日", "全天", f"/calendar/events/{event.id}/replies", today())]
     assert todo("hebo", "今日") == []
+
+
+def test_draft_of_a_series_leaves_the_desk_a_week_after_its_window(todo):
+    db.session.execute(update(Event).values(window_since=None, window_until=None))
+    for days in (7, 8):
+        event = plan_event(drawn_up(title=f"过了{days}天"))
+        event.window_since, event.window_until = soon(-20), soon(-days)
+    assert [title for title, *_ in todo("feng", "时间地点")] == ["请定时间地点：过了7天"]

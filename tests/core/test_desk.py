@@ -8,10 +8,11 @@ from sqlalchemy import literal, select, text
 from sqlalchemy.exc import OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 
+from tests.support.days import ago
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoSource, calendar_todo, lines_of
+from xiqiao.core.desk import TodoSource, calendar_todo, folded, lines_of
 from xiqiao.core.exceptions import Busy
 
 
@@ -81,3 +82,17 @@ def test_busy_database_in_a_source_gives_503(visitor, monkeypatch):
     for error in (OperationalError("", (), sqlite3.OperationalError("database is locked")), Busy(), PoolTimeout()):
         monkeypatch.setattr("xiqiao.core.desk._sources", (TodoSource(raising(error)), WORKING_SOURCE))
         assert "系统正忙" in visitor("hebo").open("/", status=503)
+
+
+@pytest.mark.parametrize(
+    ("ages", "is_old", "sorted_age", "detail"),
+    [
+        ([30], False, 30, ""),
+        ([31], True, 31, ""),
+        ([31, 400], True, 400, ""),
+        ([400, 31, 30, -2], False, 30, "（其中 2 项逾期超过 30 天）"),
+    ],
+)
+def test_item_shows_its_first_deadline_and_is_sorted_by_its_current_work(ages, is_old, sorted_age, detail):
+    (item,) = folded([calendar_todo("", "", "", "", due=ago(age)) for age in ages], "{} 项", "")
+    assert (item.due, item.sort_key, item.detail) == (ago(max(ages)), (True, is_old, ago(sorted_age)), detail)

@@ -4,6 +4,7 @@ import io
 import re
 from operator import attrgetter
 
+import pytest
 from openpyxl import load_workbook
 from sqlalchemy import select
 
@@ -13,9 +14,10 @@ from tests.support.cast import account, unit
 from tests.support.days import ago
 from tests.support.helpers import cases
 from tests.support.log import logged_facts
+from tests.support.visitor import links_on
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.models import MatterOrigin, Track
+from xiqiao.matters.models import NO_LIMIT, MatterOrigin, Track
 from xiqiao.members.models import Visit
 
 BRANCH, VILLAGE = "中共西樵镇樵东村东一经济社支部委员会", "中共西樵镇樵东村总支部委员会"
@@ -216,3 +218,29 @@ def test_matter_pages_refuse_unauthorised_users_and_invalid_urls(visitor, matter
     """):
         for path in paths.split():
             visitor(login).open(path, int(status))
+
+
+@pytest.mark.both_engines
+def test_list_and_export_put_old_matters_behind_current_ones(visitor, in_db):
+    with in_db:
+        for number, due in enumerate((ago(400), ago(31), ago(30), NO_LIMIT, today()), 1):
+            accepted(reported(), title=f"路灯{number}").due_on = due
+        rated(answered())
+    office = visitor("zhou")
+    for query, ids, has_note in (
+        ("", "35412", True),
+        ("state=all", "354126", True),
+        ("lamp=late&words=路灯", "312", True),
+        ("lamp=old", "12", False),
+        ("state=done", "6", False),
+        ("unit=樵西", "", False),
+        ("number=2", "", False),
+    ):
+        page = office.open(f"/matters?{query}")
+        assert "".join(re.findall(r'href="/matters/(\d+)"', page.html)) == ids, query
+        assert re.findall(r"的 (\d+) 件排在后面", page.words) == ["2"] * has_note, query
+    page = office.open("/matters?track=small")
+    assert "/matters?track=small&lamp=old" in links_on(page)
+    export = next(link for link in links_on(page) if ".xlsx" in link)
+    sheet = load_workbook(io.BytesIO(office.client.get(export).data)).active
+    assert re.findall(r"路灯(\d)", str(list(sheet.values))) == list("35412")

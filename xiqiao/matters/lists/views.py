@@ -7,13 +7,14 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
+from xiqiao.core.desk import OLD_LABEL
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import render_page
 from xiqiao.core.paging import paginate
 from xiqiao.matters import queries
 from xiqiao.matters.deadlines import countdown_today
 from xiqiao.matters.handling.receipts import reports_with_news
-from xiqiao.matters.lists.listing import MatterFilter, filtered_matters
+from xiqiao.matters.lists.listing import ONLY_OLD, MatterFilter, count_old, filtered_matters
 from xiqiao.matters.own_units import find_branch, tracks_to_begin, units_to_report_for
 from xiqiao.matters.projects.rules import public_projects
 from xiqiao.matters.reports.titles import title_of
@@ -30,13 +31,17 @@ def index() -> Response:
     require("list_matters")
     form = MatterFilter.read()
     matters = None
+    old_count = 0
     status = 200
     may_read = may("read_matters")
     staff_units = units_to_report_for()
     this_month = today().replace(day=1)
     if may_read:
         try:
-            matters = paginate(filtered_matters(form, current_user).options(*queries.ROW), form.number.data)
+            query = filtered_matters(form, current_user)
+            matters = paginate(query.options(*queries.ROW), form.number.data)
+            if form.number.data == 1 and form.lamp.data != ONLY_OLD:
+                old_count = count_old(query)
         except RuleBroken as error:  # too many words to search for
             form.words.errors = [error.sentence]
             status = 422
@@ -48,6 +53,9 @@ def index() -> Response:
         status,
         form=form,
         matters=matters,
+        old_count=old_count,
+        old_label=OLD_LABEL,
+        old_arguments={**form.filter_arguments(), "lamp": ONLY_OLD},
         ids_with_complaint=queries.ids_with_complaint(matters.rows) if matters else (),
         own_reports=own_reports,
         reports_with_news=reports_with_news(current_user) if own_reports else [],
