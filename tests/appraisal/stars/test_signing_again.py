@@ -51,6 +51,7 @@ def test_signing_again_after_a_veto_keeps_the_last_day_and_the_due_check(in_db, 
     lin.fill_in(ROUND, SIGNING)
     assert in_db(lambda: loaded(1).signed_on) == vetoed_on
     assert "有效期仍从2028年6月12日算起" in lin.open(ROUND)
+    assert "已签字，2 个评上星级" in lin.open("/town/2028/6")
     page = lin.open("/stations/2/star")
     assert "现为五星，有效期到2031年6月11日" in page
     assert ("待年度复核" in page) == is_recheck_due
