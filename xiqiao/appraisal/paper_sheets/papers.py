@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.paper_sheets.actions import PaperSheet
+from xiqiao.appraisal.rubric_files.table_reading import DEFAULT_HEADING
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
@@ -24,6 +25,18 @@ class BlankSheet(NamedTuple):
     #: Each indicator with the reason why judges leave it empty, or "" if they mark it. After an objection,
     #: only the reopened ones.
     lines: list[tuple[Indicator, str]]
+
+    @property
+    def headings(self) -> dict[Indicator, str]:
+        """Return the words before each title: the heading where it begins, and any subheading."""
+        headings = {}
+        previous = DEFAULT_HEADING
+        for line, _ in self.lines:
+            headings[line] = "　".join(
+                filter(None, [line.heading if line.heading != previous else "", line.subheading])
+            )
+            previous = line.heading
+        return headings
 
     @property
     def has_deductions(self) -> bool:

@@ -1,11 +1,13 @@
-"""Rows of a rubric file whose words belong to no line, such as a closing 说明. The preview asks about each."""
+"""Parts of a rubric file that belong to no line. The preview asks about such rows, and names such tables."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from itertools import chain
 
 from xiqiao.appraisal.rubric_files.table_reading import SECTION, SIGNATURE, TOTAL, TableReading
 from xiqiao.appraisal.rubric_files.unread_words import WORD
 from xiqiao.appraisal.rubrics.draft_lines import TableRemark
+from xiqiao.core.display.formatting import shortened
 from xiqiao.imports.cells.columns import plain_header, spaceless
 from xiqiao.imports.cells.readers import shown_text
 from xiqiao.imports.formats.raw_sheets import RawSheet
@@ -16,12 +18,30 @@ BLANK = re.compile(
     rf"|[^:,;。]{{0,8}}({TOTAL.pattern})[\d.:()分]*"  # 组织建设小计
     r"|附[件表].{0,3}"
 )
+#: Paragraph that is no sentence. Directly above a table, it is that table's caption.
+_CAPTION = re.compile(r"[^。；;：:]*[：:]?")
 
 
-def unread_rows(sheet: RawSheet, reading: TableReading, title: str) -> Iterator[TableRemark]:
-    """Yield the rows with words that are neither in the lines, nor in the header, nor in the table's `title`."""
+def unread_tables(sheets: Sequence[RawSheet], read_sheet: RawSheet) -> Iterator[str]:
+    """Yield the names of the other sheets, each with its header, since Word's tables only have numbers."""
+    for sheet in sheets:
+        if sheet is not read_sheet:
+            header = next((cells for _, _, cells in sheet.rows if len(cells) > 1), [])
+            hint = "隐藏" if sheet.is_hidden else shortened("、".join(filter(None, map(shown_text, header))), 20)
+            yield f"“{sheet.name}”" + (f"（{hint}）" if hint else "")
+
+
+def unread_rows(
+    sheet: RawSheet, reading: TableReading, title: str, later_sheets: Sequence[RawSheet] = ()
+) -> Iterator[TableRemark]:
+    """Yield the rows with words that are neither in the lines, nor in the header, nor in the table's `title`.
+
+    The paragraphs below a Word table, and below the later ones, count as its last rows.
+    """
+    paragraphs = [table.texts_below for table in (sheet, *later_sheets)]
+    captions = {texts[-1] for texts in paragraphs[:-1] if texts and _CAPTION.fullmatch(texts[-1])}
     texts_by_number = {number: [*dict.fromkeys(filter(None, map(shown_text, row)))] for number, _, row in sheet.rows}
-    texts_by_number |= {number: [text] for number, text in enumerate(sheet.texts_below, max(texts_by_number) + 1)}
+    texts_by_number |= {number: [text] for number, text in enumerate(chain(*paragraphs), max(texts_by_number) + 1)}
     header_rows = [
         texts for number, texts in texts_by_number.items() if number < reading.lines[0].row and len(texts) > 1
     ]
@@ -32,7 +52,7 @@ def unread_rows(sheet: RawSheet, reading: TableReading, title: str) -> Iterator[
         cells = [spaceless(text).split(spaceless(title) or None, 1)[-1] for text in texts if WORD.search(text)]
         unread = [cell for cell in cells if cell not in read_words and plain_header(cell) not in headers]
         if number not in read_numbers and not all(map(BLANK.fullmatch, unread)):
-            yield TableRemark(number, " ".join(texts), is_kept=_is_for_judges(cells[0]))
+            yield TableRemark(number, " ".join(texts), is_kept=_is_for_judges(cells[0]) and texts[0] not in captions)
 
 
 def _is_for_judges(text: str) -> bool:

@@ -30,7 +30,7 @@ class RubricDraft(Model, Versioned):
     name: Mapped[str] = mapped_column(String(60))
     #: 依据: the official document that the rubric was taken from.
     source: Mapped[str] = mapped_column(String(200))
-    #: List of the lines, followed by the remarks, which have the key "remark".
+    #: List of the lines, followed by the remarks and unread tables, which have the keys "remark" and "unread".
     lines_json: Mapped[str] = mapped_column(Text)
     #: Notes of the importer, one per line.
     notes: Mapped[str] = mapped_column(Text, default="")
@@ -43,7 +43,7 @@ class RubricDraft(Model, Versioned):
 
     @property
     def lines(self) -> list[DraftLine]:
-        return [line_from(line) for line in json.loads(self.lines_json) if "remark" not in line]
+        return [line_from(line) for line in json.loads(self.lines_json) if "scale" in line]
 
     @lines.setter
     def lines(self, lines: Sequence[DraftLine]) -> None:
@@ -54,8 +54,14 @@ class RubricDraft(Model, Versioned):
         rows = json.loads(self.lines_json)
         return [TableRemark(row["row"], row["remark"], is_kept=row["kept"]) for row in rows if "remark" in row]
 
-    def add_remarks(self, remarks: Iterable[TableRemark]) -> None:
+    @property
+    def unread_tables(self) -> list[str]:
+        """Return the names of the file's other tables or sheets."""
+        return [row["unread"] for row in json.loads(self.lines_json) if "unread" in row]
+
+    def add_remarks(self, remarks: Iterable[TableRemark], unread_tables: Iterable[str] = ()) -> None:
         rows = [{"row": remark.row, "remark": remark.text, "kept": remark.is_kept} for remark in remarks]
+        rows += [{"unread": name} for name in unread_tables]
         self.lines_json = json.dumps([*json.loads(self.lines_json), *rows], ensure_ascii=False)
 
 

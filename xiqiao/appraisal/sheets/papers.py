@@ -1,6 +1,7 @@
 """评分表: one judge's filled-in score sheet as a paper for signing."""
 
 from xiqiao.appraisal.rubrics.indicators import points_text
+from xiqiao.appraisal.rubrics.parts import line_names
 from xiqiao.appraisal.sheets.cards import IndicatorCard, cards_of, points_so_far, scaling_factor
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.texts import entry_text, shared_text
@@ -12,6 +13,7 @@ SCORE_SHEET_HEADS = ("序号", "指标", "满分", "评分", "得分", "原因�
 
 def score_sheet_paper(sheet: ScoreSheet) -> Paper:
     cards = cards_of(sheet)
+    names = line_names([card.indicator for card in cards])
     scaling_note = "（不适用的项目已折算）" if scaling_factor(cards) != 1 else ""
     submission_note = f"　　{moment(sheet.submitted_at)}提交" if sheet.submitted_at else ""
     return Paper(
@@ -21,7 +23,7 @@ def score_sheet_paper(sheet: ScoreSheet) -> Paper:
             Note(f"站点：{sheet.station.name}　　评委：{sheet.judge.name}"),
             Table(
                 SCORE_SHEET_HEADS,
-                [_cells_of_card(card) for card in cards],
+                [_cells_of_card(card, names[card.indicator]) for card in cards],
                 widths=(14, 41, 14, 24, 17, 46),
                 left=(1, 5),
                 size=12,
@@ -33,12 +35,12 @@ def score_sheet_paper(sheet: ScoreSheet) -> Paper:
     )
 
 
-def _cells_of_card(card: IndicatorCard) -> tuple[str, ...]:
+def _cells_of_card(card: IndicatorCard, name: str) -> tuple[str, ...]:
     """Return the cells of an indicator under `SCORE_SHEET_HEADS`."""
     indicator = card.indicator
     mark = card.mark
     shared_mark = card.shared
-    head = (indicator.number, indicator.title, points_text(indicator.most))
+    head = (indicator.number, name, points_text(indicator.most))
     if card.inapplicable is not None:
         return *head, "—", "不适用", card.inapplicable.reason
     points = "未评" if card.points is None else points_text(card.points)

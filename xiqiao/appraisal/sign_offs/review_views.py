@@ -121,6 +121,8 @@ def adjust(round_id: int) -> Response:
         save_adjustment,
         lambda _: "已登记。" + over_limit_text(round_, [form.station_id.data]),
         (url_for("round.show", round_id=round_id), round_.title),
+        template="appraisal/sign_offs/adjustment.html",
+        indicators=list(indicators.values()),
         heading=f"登记{kind.label}",
         submit="登记",
         intro=f"{round_.title}。公示以后登记的，重新计算才计入结果。",
