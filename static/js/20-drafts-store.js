@@ -1,9 +1,14 @@
 /* IndexedDB store of drafts, with one record per account and form: {key, account, name, title, url, at, values, labels,
-   earlier}. */
+   earlier, isEarly}. */
 (function () {
   'use strict';
 
-  var device = window.xiqiao.deviceStore('xiqiao-drafts', ['drafts']);
+  /* An early draft was typed before the stored one was read, so it must not replace that one. */
+  function merge(record, stored) {
+    return record && record.isEarly && stored && stored.at < record.at ? Object.assign(record, { earlier: stored }) : record;
+  }
+
+  var device = window.xiqiao.deviceStore('xiqiao-drafts', ['drafts'], null, merge);
 
   window.xiqiao.drafts = {
     key: device.key,

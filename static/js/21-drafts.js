@@ -96,6 +96,7 @@
     var offer = null;
     var warning = null;
     var isRead = false;
+    var hasWritten = false;
     var isShared = drafts.waiting.isShared(name);
 
     function rest() { return restored[name] ? restored[name].rest : {}; }
@@ -128,10 +129,11 @@
 
     function write() {
       var title = document.querySelector('h1');
+      hasWritten = true;
       drafts.write({
         key: drafts.key(name), account: xiqiao.account(), name: name, title: title ? title.textContent.trim() : name,
         url: window.location.pathname + window.location.search, at: Date.now(), values: withRest(snapshot(form)),
-        labels: Object.assign({}, restored[name] && restored[name].labels, labels(form)), earlier: offered
+        labels: Object.assign({}, restored[name] && restored[name].labels, labels(form)), earlier: offered, isEarly: !isRead
       }).then(function () { if (!isDone) say('草稿已存在本机'); }, fail);
     }
 
@@ -286,6 +288,7 @@
     drafts.read(name).then(function (record) {
       offerIfMissing(record);
       isRead = true;
+      if (hasWritten && offer) write(); /* Early input was stored without the offered draft. */
       placeRest();
       /* The server has changed fields, as for 全选, and stored nothing. That alone displaces no draft that is on offer. */
       if (form.hasAttribute('data-draft-changed') && (!offer || record.earlier)) saveNow();
