@@ -24,6 +24,7 @@ def sheet_as_json(sheet: RawSheet) -> dict[str, Any]:
         "struck": sheet.struck,
         "is_too_wide": sheet.is_too_wide,
         **({"texts_below": sheet.texts_below} if sheet.texts_below else {}),
+        **({"paragraph_rows": sheet.paragraph_rows} if sheet.paragraph_rows else {}),
         **({"had_texts_below": True} if sheet.had_texts_below else {}),
     }
 
@@ -37,6 +38,7 @@ def sheet_from_json(stored: Mapping[str, Any]) -> RawSheet:
         hidden_columns=stored["hidden_columns"],
         is_cut=stored["is_cut"],
         texts_below=stored.get("texts_below") or (),
+        paragraph_rows=stored.get("paragraph_rows", 0),
         had_texts_below=stored.get("had_texts_below", False),
         is_of_1904=stored.get("is_of_1904", False),
         struck=stored.get("struck", ()),

@@ -38,10 +38,11 @@ def unread_rows(
 
     The paragraphs below a Word table, and below the later ones, count as its last rows.
     """
-    paragraphs = [table.texts_below for table in (sheet, *later_sheets)]
-    captions = {texts[-1] for texts in paragraphs[:-1] if texts and _CAPTION.fullmatch(texts[-1])}
+    between = [[shown_text(cells[0]) for _, _, cells in later.rows[: later.paragraph_rows]] for later in later_sheets]
+    paragraphs = chain(*between, [sheet, *later_sheets][-1].texts_below)
+    captions = {texts[-1] for texts in between if texts and _CAPTION.fullmatch(texts[-1])}
     texts_by_number = {number: [*dict.fromkeys(filter(None, map(shown_text, row)))] for number, _, row in sheet.rows}
-    texts_by_number |= {number: [text] for number, text in enumerate(chain(*paragraphs), max(texts_by_number) + 1)}
+    texts_by_number |= {number: [text] for number, text in enumerate(paragraphs, max(texts_by_number) + 1)}
     header_rows = [
         texts for number, texts in texts_by_number.items() if number < reading.lines[0].row and len(texts) > 1
     ]

@@ -35,6 +35,8 @@ class RawSheet:
     texts_below: Sequence[str] = ()
     #: Whether such paragraphs were dropped.
     had_texts_below: bool = False
+    #: Number of first rows that are paragraphs above a Word table.
+    paragraph_rows: int = 0
 
     @property
     def by_number(self) -> dict[int, list[Any]]:

@@ -437,7 +437,7 @@ def _unpack_docx(archive: zipfile.ZipFile) -> list[dict[str, Any]]:
         columns = len(block.findall("tblGrid/gridCol"))
         if columns != width:
             width = columns
-            sheets.append(_empty_sheet(f"表{len(sheets) + 1}"))
+            sheets.append(_empty_sheet(f"表{len(sheets) + 1}") | {"paragraph_rows": len(titles)})
         _add_table(sheets[-1], titles=titles, table=block, width=width)
         titles = []
     if not sheets:
