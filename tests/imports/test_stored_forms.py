@@ -9,7 +9,7 @@ from xiqiao.imports.tables.rows import WARNING, RowFinding
 
 SHEET = """{"name": "东一", "is_hidden": true, "rows": [[1, false, ["姓名"]]], "merged": [[1, 1, 1, 2]],
 "hidden_columns": [3], "is_cut": false, "is_of_1904": true, "struck": [[1, 0]], "is_too_wide": true,
-"texts_below": ["A得满分"]}"""
+"texts_below": ["A得满分"], "paragraph_rows": 1, "had_texts_below": true}"""
 HEADING = '["时间", "joined", true, "confirmed", "2005.7", "C", "哪一列？", ["birth"], "东一", 2]'
 FINDING = '["warning", "东一", 3, "C3", "2005.7", "请核对。", "入党日期", "remark"]'
 
