@@ -59,13 +59,13 @@ def make_visit(visit: Visit, *, made_on: date, made_by: str, note: str, drawn_fr
 
 
 def make_visits(visits: Iterable[Visit], *, made_on: date, made_by: str, by: Person) -> int:
-    """Enter each visit that the person may keep as made, and return their number. The notes stay unchanged."""
+    """Enter each visit that the person may keep as made, and return the number of members. Notes stay unchanged."""
     allowed = [visit for visit in visits if verdict("keep_visit", by, visit.member)]
     if not allowed:
         raise RuleBroken(NONE_TICKED)
     for visit in allowed:
         make_visit(visit, made_on=made_on, made_by=made_by, note=visit.note, drawn_from=visit.version, by=by)
-    return len(allowed)
+    return len({visit.member_id for visit in allowed})
 
 
 def withdraw_visit(visit: Visit, *, by: Person) -> None:
