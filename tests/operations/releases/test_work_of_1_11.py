@@ -16,6 +16,7 @@ from tests.support import engines
 from tests.support.cast import one
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import current_marks
+from xiqiao.appraisal.stars.queries import star_records
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import is_unchanged
 
@@ -47,8 +48,9 @@ def test_draft_that_was_printed_with_a_false_absentee_is_signed_without_a_warnin
     assert in_db(lambda: is_unchanged(one(MeetingVersion, meeting_id=2)))
 
 
-def test_signed_stars_keep_their_first_day_and_withdrawn_ones_count_from_the_next_signature(lin, in_db):
+def test_signed_stars_keep_their_days_and_withdrawn_ones_count_from_the_next_signature(lin, in_db):
     assert in_db(lambda: [loaded(key).stars_since for key in (1, 2)]) == [date(2026, 12, 27), None]
+    assert in_db(lambda: [record.valid_until for record in star_records()]) == [date(2029, 12, 26)]
     lin.fill_in("/rounds/2", "/rounds/2/signing", met_on="2026-12-28")
     assert in_db(lambda: loaded(2).stars_since) == date(2026, 12, 28)
 

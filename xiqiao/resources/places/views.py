@@ -9,7 +9,7 @@ from wtforms import RadioField, SelectField
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.fields import ChosenField, ReadBy, choices, field_of, label_of, of_enum, phone_field, text_field
+from xiqiao.core.fields import ChosenField, choices, field_of, label_of, of_enum, phone_field
 from xiqiao.core.lookups import one_or_404
 from xiqiao.core.pages import render_page
 from xiqiao.core.paging import paginate
@@ -35,12 +35,7 @@ class PlaceForm(ResourceForm):
     name = field_of(Place.name, **NO_AUTOCOMPLETE)
     kind = field_of(Place.kind)
     unit_id = ChosenField(label_of(Place.unit_id), coerce=int)
-    address = text_field(
-        label_of(Place.address),
-        200,
-        hint=ReadBy("门牌或标志物。在这里有活动的党员，用个人卡不登录也看得到"),
-        **NO_AUTOCOMPLETE,
-    )
+    address = field_of(Place.address, **NO_AUTOCOMPLETE)
     directions = field_of(Place.directions, **NO_AUTOCOMPLETE)
     opening_hours = field_of(Place.opening_hours, **NO_AUTOCOMPLETE)
     access = RadioField(
