@@ -12,6 +12,7 @@ from xiqiao.appraisal.rubric_files.importer import UnknownColumns, read_rubric, 
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.rules_in_words import table_vetoes
+from xiqiao.core.exceptions import RuleBroken
 
 SECOND_TABLE = Path(__file__).with_name("tables") / "second-table.docx"
 #: Columns that hold figures or choices. Any other column, also a future one, gets a marker.
@@ -91,6 +92,11 @@ def test_other_sheet_is_still_named_after_a_question_about_columns():
     with pytest.raises(UnknownColumns) as question:
         read("_ 考核内容 分值|阵地 门牌 50|_ 桌椅 50", 否决=table("场所被挪用"))
     assert read_sheets(question.value.sheets, "", {}, answers={"A列": "heading"}).unread_tables == ["“否决”"]
+
+
+def test_second_header_on_the_same_sheet_is_refused_with_advice():
+    with pytest.raises(RuleBroken, match="第 4 行是另一张表的表头"):
+        read("考核项目 考核内容 分值 评分标准|阵地 门牌 100 没有扣5分|加分项|序号 加分内容 分值|1 表彰 3")
 
 
 def test_office_reads_the_criteria_where_it_enters_points(lin, in_db):
