@@ -73,6 +73,11 @@ def test_deadline_stays_beside_the_buttons_after_a_tap(day, card, visitor):
     assert "为止" in visitor().fill_in(card, f"{card}/events/{event.id}/reply", htmx=True, status=200)
 
 
+def test_passed_deadline_says_so(day):
+    event = published("东一", day, wants_reply=True, reply_until=at(day, "00:00"))
+    assert deadline_text(event, event.reply_until) == f"回复已在{month_day(day - timedelta(days=1))}截止"
+
+
 def test_deadline_on_the_day_itself_names_the_start_and_ends_with_it_or_a_cancellation(day):
     event = published("东一", day, wants_reply=True)
     event.reply_until = event.starts_at
