@@ -98,7 +98,8 @@ def test_field_shows_the_stored_value_or_the_invalid_input():
 
 def test_field_built_from_a_column_gets_its_label_hint_and_attributes():
     form = Everything()
-    assert (form.address.label.text, form.address.description) == ("地址", "门牌或标志物")
+    assert form.address.label.text == "地址"
+    assert form.address.description == "门牌或标志物。在这里有活动的党员，用个人卡不登录也看得到"
     for name, attribute in {"address": 'list="streets"', "description": 'rows="2"', "contact": 'list="phones"'}.items():
         assert attribute in form[name]()
     assert all(form[name].description for name in ("birth", "phone", "contact", "minutes"))

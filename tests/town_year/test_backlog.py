@@ -89,7 +89,9 @@ def test_desks_open_while_unfinished_records_pile_up(town):
                 clerk.click(last_button)
                 desks = read_desks(people)
     clerks_desk, secretarys_desk, *_ = desks
-    assert "记录未完成" in clerks_desk
-    assert "3 份会议记录待签字" in clerks_desk  # the chair is late with the submitted one
+    current_work, old_work = clerks_desk.split("逾期超过 30 天")
+    assert "记录未完成" in current_work
+    assert f"{SECRETARY}还没有确认" in current_work  # the chair is late with the submitted one
+    assert "2 份会议记录待签字" in old_work
     assert "2 份会议记录待签字" in secretarys_desk
     assert "请确认会议记录" in secretarys_desk
