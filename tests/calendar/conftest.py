@@ -93,7 +93,7 @@ def visitor(app, context):
 
 @pytest.fixture
 def ids(context):
-    """What forms name by number."""
+    """Return the ids of the theme, kind and units that the forms of events send."""
     return {
         "theme_id": one(Theme, name="主题党日").id,
         "kinds": [one(Kind, key="party_day").id],
@@ -104,5 +104,5 @@ def ids(context):
 
 @pytest.fixture
 def stored(context):
-    """A published event of 东一, as its number."""
+    """Return the id of a published event of 东一."""
     return published("东一", SOON, title="试验的主题党日").id
