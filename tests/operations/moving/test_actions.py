@@ -162,8 +162,12 @@ def test_superuser_restores_a_backup_with_a_view_on_an_untrusted_extension(town,
             connection.exec_driver_sql("DROP VIEW slow_queries; UPDATE account SET name = '别人'")
         run(app, "backup", "restore", backup_name, "--yes")
         assert contents(app) == before
-    with superuser.connect() as connection:
+    with superuser.begin() as connection:
         assert connection.scalar(text("SELECT to_regclass('slow_queries')")) == "slow_queries"
+        connection.exec_driver_sql(f"DROP VIEW slow_queries; ALTER ROLE {name} NOSUPERUSER")  # as the manual advises
+    with in_use() as app:
+        run(app, "backup", "create")
+        assert "演练通过" in run(app, "backup", "drill")
 
 
 def test_restoring_a_postgresql_backup_on_sqlite_asks_for_database_url(town, url):
