@@ -57,6 +57,18 @@ def test_check_waits_for_its_button_and_a_left_line_keeps_the_clerk_at_the_branc
     wen.arrives("回复和签到")
 
 
+def test_second_half_of_a_double_click_does_not_store_the_unchecked_replies(wen, house, event_id):
+    wen.page.keyboard.press("Control+V")
+    wen.press("核对接龙")
+    wen.page.get_by_role("button", name="登记回复").hover()
+    wen.page.mouse.down(click_count=2)
+    wen.page.mouse.up(click_count=2)
+    wen.waits_until_idle()
+    assert house.ask(select(Reply).filter_by(event_id=event_id)) == []
+    wen.press("登记回复")
+    wen.sees("东一已登记 1 人的回复。")
+
+
 def test_fields_for_pasting_do_not_open_the_keyboard_of_a_phone(walker, event_id):
     phone = walker("wen", size=PHONE, has_touch=True, is_mobile=True)
     for path, label in ((f"/calendar/events/{event_id}/replies", "粘贴接龙"), ("/meetings/new?unit=4", "原文")):
