@@ -4,9 +4,11 @@ from datetime import timedelta
 
 import pytest
 
-from tests.calendar.helpers import at, card_path, published, week_without_holiday
+from tests.calendar.answers import answer
+from tests.calendar.helpers import at, card_path, hush, published, week_without_holiday
 from tests.support.actions import cancel_event
 from tests.support.cast import member, one, unit
+from tests.support.days import soon
 from xiqiao.calendar.days.texts import month_day
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.replies.own_replies import deadline_text
@@ -76,6 +78,20 @@ def test_deadline_stays_beside_the_buttons_after_a_tap(day, card, visitor):
 def test_passed_deadline_says_so(day):
     event = published("东一", day, wants_reply=True, reply_until=at(day, "00:00"))
     assert deadline_text(event, event.reply_until) == f"回复已在{month_day(day - timedelta(days=1))}截止"
+
+
+@pytest.mark.parametrize("has_replied", [False, True])
+def test_passed_deadline_explains_the_missing_buttons_once(card, pages_of, visitor, has_replied):
+    hush()
+    event = published("东一", soon(2), wants_reply=True)
+    if has_replied:
+        answer(event, "何炳坤")
+    event.reply_until = now()
+    pages = pages_of(event) | {"list": visitor().open(card), "desk": visitor("hebo").open("/")}
+    del pages["text"], pages["clerk"]  # both hold the notice to copy
+    if has_replied:  # a second line would push the next event's buttons off the screen
+        assert "截止" not in pages.pop("list").words
+    assert {route: page.words.count("截止") for route, page in pages.items()} == dict.fromkeys(pages, 1)
 
 
 def test_deadline_on_the_day_itself_names_the_start_and_ends_with_it_or_a_cancellation(day):
