@@ -90,3 +90,21 @@ def test_arrivals_of_a_branch_of_thirty_are_recorded_in_three_taps(walker, house
     feng.sees("已登记 28 人到场。")
     feng.press("开始记录")
     feng.sees("实到 28 人，缺席 2 人")
+
+
+def test_back_shows_the_month_of_the_address_or_the_failure(walker):
+    hebo = walker("hebo").open("/calendar/month/2027/1")
+    hebo.forgiven = ("502",)
+    main = hebo.page.locator("#main")
+
+    def forth_and_back():
+        hebo.page.locator("a.turn-to").last.click()
+        expect(main).to_contain_text("2027年2月")
+        with hebo.page.expect_event("load"):
+            hebo.page.evaluate("history.back()")
+
+    forth_and_back()
+    expect(main).to_contain_text("2027年1月")
+    hebo.page.route("**/2027/1", lambda route: route.fulfill(status=502, body="Bad Gateway", content_type="text/html"))
+    forth_and_back()
+    hebo.sees("Bad Gateway")
