@@ -181,6 +181,22 @@ class TestTheChoiceOfTeams:
         lin.fill_in(self.PAGE, self.CHOICE, judge_1="2", judge_2="1", **{east: "2", west: "1"})
         assert in_db(lambda: teams_of(loaded(1))) == {1: {1, 4, 6}, 2: {1, 4, 6}, 3: {2, 3, 5}}
 
+    @pytest.mark.parametrize("is_refused_first", [False, True])
+    def test_saving_keeps_the_rows_that_a_colleague_changed(self, lin, visitor, in_db, is_refused_first):
+        east, west = self.villages(lin)
+        page = lin.open(self.PAGE)
+        visitor("zhou").fill_in(self.PAGE, self.CHOICE, **{east: "2", west: "1"})
+        if is_refused_first:
+            page = lin.submit(page, self.CHOICE, status=422, judge_1="2")
+            fields = page.form(self.CHOICE)["fields"]
+            assert (fields["judge_1"], fields[east]) == ("2", "2")
+        lin.submit(page, self.CHOICE, status=303, judge_1="2", judge_2="1")
+        assert in_db(lambda: teams_of(loaded(1))) == {1: {1, 4, 6}, 2: {1, 4, 6}, 3: {2, 3, 5}}
+
+    def test_form_of_an_earlier_release_stores_the_rows_that_it_sends(self, lin, in_db):
+        lin.post(self.CHOICE, status=303, act="choose", judge_1="2", judge_2="1")
+        assert in_db(lambda: teams_of(loaded(1))) == {1: {2, 3, 5}, 2: {2, 3, 5}, 3: {1, 4, 6}}
+
     def test_after_the_first_mark_only_new_judges_and_villages_can_be_assigned(self, lin, in_db):
         early_page = lin.open(self.PAGE)
         with in_db:
