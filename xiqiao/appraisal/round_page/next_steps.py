@@ -32,6 +32,7 @@ from xiqiao.appraisal.sign_offs.actions import step_blockers, step_to_sign, wait
 from xiqiao.appraisal.sign_offs.blockers import Blocker
 from xiqiao.appraisal.sign_offs.signed_lists import changes_since_signing, has_outdated_signature
 from xiqiao.appraisal.stations.queries import places_to_enter
+from xiqiao.appraisal.stations.versions import application_versions
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.display.buttons import Button
@@ -75,7 +76,8 @@ class DueStep(NamedTuple):
 def next_step(round_: Round, to_review: Sequence[Station]) -> DueStep:
     """Return this person's next step. Applications that await their review come before everything else."""
     if to_review:
-        pass_button = act_on(round_, "全部通过", endpoint="round.move_stations", act="pass", everything=len(to_review))
+        values = {"act": "pass", "everything": len(to_review), "seen": application_versions(to_review)}
+        pass_button = act_on(round_, "全部通过", endpoint="round.move_stations", **values)
         return DueStep(f"{len(to_review)} 个站点的申报待您审核", [pass_button])
     if round_.stage in REVIEWING:
         return _reviewing_step(round_)
