@@ -10,7 +10,10 @@ from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.notices.actions import phone_warnings, read_stored
 from xiqiao.appraisal.notices.queries import UnpublishedStar, amendments_of, published_amendments, unpublished_stars
 from xiqiao.appraisal.queries import round_for
+from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.models import Amendment
+from xiqiao.appraisal.results.queries import required_set
+from xiqiao.appraisal.results.quotas import quota_warnings
 from xiqiao.appraisal.results.review import latest_minute
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sign_offs.actions import signing_blockers, waiting_sign_off
@@ -86,6 +89,7 @@ def index(round_id: int) -> Response:
         amendment=amendment,
         blockers=amendment_blockers(round_) if may_read_results else [],
         warnings=phone_warnings(Stage.NOTICE),
+        quota_warnings=quota_warnings(round_, lines_of(required_set(round_))) if changed_stars else [],
         paper=amendment_paper(amendment, today()) if amendment else None,
         waiting_signature=waiting_sign_off(round_, Stage.NOTICE) if amendment else None,
         signing_blockers=signing_blockers(round_, Stage.NOTICE) if amendment else [],
