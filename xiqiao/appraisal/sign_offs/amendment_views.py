@@ -13,7 +13,6 @@ from xiqiao.appraisal.queries import round_for
 from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.models import Amendment
 from xiqiao.appraisal.results.queries import required_set
-from xiqiao.appraisal.results.quotas import quota_warnings
 from xiqiao.appraisal.results.review import latest_minute
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sign_offs.actions import signing_blockers, waiting_sign_off
@@ -25,6 +24,7 @@ from xiqiao.appraisal.sign_offs.amendments import (
     waiting_amendment,
 )
 from xiqiao.appraisal.sign_offs.forms import SignOffForm
+from xiqiao.appraisal.sign_offs.quotas import quota_warnings
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import may
 from xiqiao.core.clock import now, today

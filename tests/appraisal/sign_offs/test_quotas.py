@@ -9,10 +9,10 @@ import pytest
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.lines import ResultLine
 from xiqiao.appraisal.results.models import Decision, Result
-from xiqiao.appraisal.results.quotas import quota_warnings
 from xiqiao.appraisal.results.scoring import StationPlace, stars_of
 from xiqiao.appraisal.rounds.rules import AtTheEdge, Basis, RoundRules, Star
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.sign_offs.quotas import quota_warnings
 
 TWO = RoundRules(stars=(Star(5, Decimal(90), 2), Star(4, Decimal(80)), Star(3, Decimal(70))), flows_down=False)
 TWO_AND_ONE = replace(TWO, stars=(Star(5, Decimal(90), 2), Star(4, Decimal(80), 1), Star(3, Decimal(70))))
