@@ -10,7 +10,8 @@ from tests.appraisal.rounds.helpers import JUDGES, indicator, judge_of, loaded, 
 from tests.support.cast import person
 from xiqiao.appraisal.models import Station
 from xiqiao.appraisal.notices.queries import unpublished_stars
-from xiqiao.appraisal.objections.actions import ObjectionFacts, answer_objection, receive_objection
+from xiqiao.appraisal.objections.actions import ObjectionFacts, answer_objection, correct_answer, receive_objection
+from xiqiao.appraisal.objections.queries import objections_to_correct
 from xiqiao.appraisal.panel.models import RecusalKind, RecusalState
 from xiqiao.appraisal.panel.recusals import settle_recusal
 from xiqiao.appraisal.results.adjustments import make_adjustment, withdraw_adjustment
@@ -177,6 +178,13 @@ def answer(history, n):
         answer_objection(
             objection, state, reply, changes_results=n % 3 > 1, drawn_from=objection.version, **history.office
         )
+
+
+def settle_upheld(history):
+    """Answer 成立，已改正或结果不变 to each objection that still awaits a correction."""
+    for objection in list(objections_to_correct()):
+        values = {"changes_results": False, "drawn_from": objection.version, **history.office}
+        correct_answer(objection, ObjectionState.UPHELD, "结果不变", "没有要改的", **values)
 
 
 def amend(history, n=0):

@@ -48,7 +48,7 @@ def conclude(history):
             histories.withdraw_a_return(history, 0)
         while history.open_objections():
             histories.answer(history, 0)
-        for act in (histories.compute, histories.decide_all, histories.amend, histories.go_on):
+        for act in (histories.compute, histories.decide_all, histories.settle_upheld, histories.amend, histories.go_on):
             act(history)
 
 
