@@ -1,7 +1,7 @@
 """Actions on places, routes and lecturers."""
 
-from collections.abc import Mapping
-from contextlib import AbstractContextManager, nullcontext
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from datetime import date, timedelta
 from typing import Any, TypeVar
 
@@ -19,7 +19,7 @@ from xiqiao.resources.halls import watching_halls
 from xiqiao.resources.models import KIND_LABELS, Lecturer, Place, Resource, Route, Stop
 from xiqiao.resources.queries import all_routes
 from xiqiao.resources.settings import CLOSED_AHEAD
-from xiqiao.resources.signals import place_edited
+from xiqiao.resources.signals import place_edited, teaching_changed
 from xiqiao.resources.uses import plans_with
 
 T = TypeVar("T", bound=Resource)
@@ -56,13 +56,13 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: 
         _check_name_and_unit(resource, name=name, unit=unit)
     if values.get("opened_on") and resource.closed_on and values["opened_on"] > resource.closed_on:
         raise RuleBroken("启用日期晚于停用日期。", "opened_on")
-    with _watching(resource, by):
+    routes = _routes_through(resource)  # their search keys and 教学内容 hold the names of their places
+    with _watching(resource, by), watching_teaching(*routes):
         changes = apply_changes(resource, values, LIST_LABELS)
     if changes:
         renew_key(resource)
-        if isinstance(resource, Place):  # routes are also found by the names of their places
-            for route in db.session.scalars(all_routes().where(Route.stops.any(Stop.place_id == resource.id))):
-                renew_key(route)
+        for route in routes:
+            renew_key(route)
         resource.bump_version()
         audit_log(
             {"place": "place.edited", "route": "route.edited", "lecturer": "lecturer.edited"}[resource.reference.kind],
@@ -72,6 +72,22 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: 
         )
     if is_renamed_or_moved and isinstance(resource, Place):
         place_edited.send(resource, by=by)
+
+
+def _routes_through(resource: Resource) -> Sequence[Route]:
+    if not isinstance(resource, Place):
+        return ()
+    return db.session.scalars(all_routes().where(Route.stops.any(Stop.place_id == resource.id))).all()
+
+
+@contextmanager
+def watching_teaching(*routes: Route) -> Iterator[None]:
+    """Send `teaching_changed` for each of these routes whose 教学内容 the block changes."""
+    old_texts = {route: route.teaching for route in routes}
+    yield
+    for route, old_text in old_texts.items():
+        if route.teaching != old_text:
+            teaching_changed.send(route, old_teaching=old_text)
 
 
 def renew_key(resource: Resource) -> None:

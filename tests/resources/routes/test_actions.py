@@ -57,6 +57,46 @@ def test_removing_a_stop_is_logged_and_its_id_is_not_reused(route):
     assert added.id > stop.id
 
 
+@pytest.fixture
+def measured(route):
+    """The route with 100, 200 and 300 metres after its stops, at a minute for each 100."""
+    for stop in route.stops:
+        stop.next_minutes, stop.next_metres = stop.position, stop.position * 100
+    return route
+
+
+def legs(route):
+    assert all((stop.next_minutes is None) == (stop.next_metres is None) for stop in route.stops)
+    return [stop.next_metres for stop in route.stops]
+
+
+@pytest.mark.parametrize(("index", "expected"), [(0, [200, 300]), (1, [None, 300]), (2, [100, None])])
+def test_removing_a_stop_clears_only_the_leg_that_led_to_it(measured, index, expected):
+    remove_stop(measured.stops[index], drawn_from=1, by=None)
+    assert legs(measured) == expected
+
+
+@pytest.mark.parametrize(
+    ("after", "expected"),
+    [(0, [900, 100, 200, 300]), (2, [100, None, 900, 300]), (3, [100, 200, 300, 900]), (None, [100, 200, 300, 900])],
+)
+def test_inserting_a_stop_clears_only_the_leg_that_it_splits(measured, after, expected):
+    add_stop(measured, Stop(name="丁", next_minutes=9, next_metres=900), after=after, by=None)
+    assert legs(measured) == expected
+
+
+def test_log_keeps_the_figures_of_a_cleared_leg(measured):
+    remove_stop(measured.stops[1], drawn_from=1, by=None)
+    assert log_entries()[-2].facts["changes"] == {"到下一站（分钟）": ["1", "无"], "到下一站（米）": ["100", "无"]}
+
+
+def test_moving_a_stop_and_back_keeps_all_figures(measured):
+    stop = measured.stops[1]
+    for up in (True, False):
+        move_stop(stop, up=up, by=None)
+    assert legs(measured) == [100, 200, 300]
+
+
 def test_editing_a_stop_updates_the_search_key_of_its_route(route, place):
     school, stop = place("西樵镇委党校"), route.stops[1]
     edit_stop(stop, {"name": "", "place": school}, drawn_from=1, by=None)
@@ -92,6 +132,7 @@ def timed_stop(*figures):
         ([(50, 5, 400), (None, None, None)], "至少 55 分钟，路程 400 米"),
         ([(70, 8, 400), (None, None, None)], "至少 1 小时 10 分，路程 400 米"),
         ([(50, 5, None), (40, None, None)], "至少 1 小时 30 分"),
+        ([(50, None, None), (20, 8, 500), (40, None, None)], "至少 1 小时 50 分"),
         ([(0, 0, 0), (40, None, None)], "约 40 分钟"),
         ([(None, None, None), (None, None, None)], ""),
         ([], ""),
