@@ -116,7 +116,7 @@ def test_proposed_project_links_to_its_report_only_for_users_who_may_read_it(per
 
 
 def test_the_bulletin_does_not_count_a_dropped_project_as_running():
-    assert re.search("：调整 1 个。.*归物业管", bulletin_text(dropped(planned()), MONTH))
+    assert re.search("：调整 1 个（含不再办理 1 个）。.*不再办理：归物业管", bulletin_text(dropped(planned()), MONTH))
 
 
 def test_projects_are_sorted_by_number_and_milestones_by_date(person):
@@ -150,7 +150,7 @@ def test_rescheduling_a_milestone_does_not_change_past_snapshots():
     told = next(step.sentence for step in project.steps if step.name == "调整计划")
     assert told == "计划资金：25万元 → 30万元"
     assert [step.name for step in project.steps if step.is_skipped] == ["完成设计"]
-    assert "没有登记" in bulletin_text(project, MONTH), "what was moved was not reached"
+    assert "'调整了计划'" in bulletin_text(project, MONTH), "what was moved was not reached"
 
 
 def test_replanning_moves_the_default_milestone_and_drops_duplicate_milestones():
