@@ -3,7 +3,7 @@
 import pytest
 
 from xiqiao.matters.handling.readable import ReadableTexts
-from xiqiao.matters.models import EVALUATION, JOINED_EVENT, Matter, Satisfaction, Step, Track
+from xiqiao.matters.models import EVALUATION, JOINED_EVENT, Matter, Report, Satisfaction, Step, Track
 from xiqiao.organisation.models import Unit
 
 HOLDER = ReadableTexts(may_read_reporter=True)
@@ -51,3 +51,22 @@ def test_matter_description_is_masked_or_hidden_depending_on_who_views_it(
 ):
     matter = Matter(track=track, text=text, place=place, responsible=Unit() if is_listed else None)
     assert (reader.has_report(matter), reader.has_content(matter), reader.description(matter)) == expected
+
+
+@pytest.mark.parametrize(
+    ("by_unit", "by_name", "values", "printed"),
+    [
+        ("", "何波", {"satisfaction": Satisfaction.FAIRLY}, "反映人"),
+        ("", "何波", {"name": "撤回"}, "反映人"),
+        ("", "李四", {"entry": JOINED_EVENT}, "反映人"),
+        ("东村", "何波", {"satisfaction": Satisfaction.FAIRLY}, "反映人"),
+        ("东村", "李四", {"facts": '{"of_reporter": true, "report": 2}'}, "反映人"),
+        ("东村", "温家兴", {"satisfaction": Satisfaction.FAIRLY}, "东村 温家兴"),  # asked by phone
+        ("东村", "何波", {}, "东村 何波"),  # as the handler of her own report
+        ("", "温家兴", {}, "温家兴"),
+        ("", "", {}, ""),
+    ],
+)
+def test_printed_step_names_its_handler_but_no_reporter(by_unit, by_name, values, printed):
+    step = Step(**{"entry": "text", "by_name": by_name, "by_unit": by_unit, **values})
+    assert HOLDER.printed_author(Matter(report=Report(name="何波")), step) == printed

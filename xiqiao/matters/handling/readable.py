@@ -57,6 +57,13 @@ class ReadableTexts:
         is_named_reporter = step.by_name and not step.by_unit
         return step.by_name if self.may_read_reporter and is_named_reporter else step.author
 
+    def printed_author(self, matter: Matter, step: Step) -> str:
+        """Return the author for paper, which anybody may see. It names no reporter, not even one who is staff."""
+        has_reporters_name = matter.report is not None and step.by_name and step.by_name == matter.report.name
+        is_own_step = has_reporters_name and (step.is_of_reporter or not step.by_unit)
+        is_reaction = "report" in step.details  # an objection, or the rating of a joined report
+        return "反映人" if is_own_step or is_reaction else step.author
+
     def has_report(self, matter: Matter) -> bool:
         """Return whether the page quotes the reporter's own words."""
         return matter.is_reported and self.may_read_reporter
