@@ -4,6 +4,7 @@ from tests.files.samples import photograph
 from tests.matters.telling import accepted, done, rated, reported
 from tests.support.cast import member, unit
 from tests.support.office_suite import sheets_of
+from tests.support.visitor import Visitor, links_on
 from xiqiao.core.db import db
 
 LONG_TEXT = "党员带头走访独居长者并且帮助他们解决困难" * 6
@@ -55,3 +56,10 @@ def test_matter_prints_whole_steps_without_the_reporters_name_or_its_forms(walke
     assert f"{LONG_TEXT}樵东村温家兴" in text
     assert ("反映人，" in text, "何炳坤" in text, "添加或去掉附件" in text) == (True, False, False)
     wen.sees("何炳坤")
+
+
+def test_grant_review_prints_the_accepted_differences(walker, house):
+    reviewer, action = Visitor(house.app), "/grants/review/accepted"
+    reviewer.sign_in_as("aan")
+    reviewer.fill_in(links_on(reviewer.open("/grants/review"), action)[0], action, reason="另有人办")
+    assert "另有人办" in "".join(printed(walker("aan"), "/grants/review"))
