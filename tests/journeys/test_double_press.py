@@ -251,9 +251,8 @@ def test_double_press_takes_one_step_of_a_matter(at, house):
 @only_mouse
 def test_double_click_confirms_an_import_once(at, house):
     with house.app.app_context():
-        batch = taken_in(
-            "姓名,性别,出生日期,所在支部,入党时间\n陈家甲,男,1970-01-01,东一,2001-07-01".encode(), "名册.csv", "members"
-        )
+        roster = "姓名,性别,出生日期,所在支部,入党时间,转正时间\n陈家甲,男,1970-01-01,东一,2001-07-01,2002-07-01"
+        batch = taken_in(roster.encode(), "名册.csv", "members")
         path = f"/imports/batches/{batch.id}"
     lin = at(lambda house: ("lin", path))
     assert_posted_once(lin, button("导入 1"), "form[method=post] button")
