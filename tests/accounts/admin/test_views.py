@@ -5,9 +5,11 @@ from datetime import timedelta
 from sqlalchemy import delete, select
 
 from tests.accounts.access import disable
+from tests.calendar.helpers import dissolve
 from tests.members.people import enrol, enter, transfer
 from tests.organisation.helpers import group_of
 from tests.support.cast import account, member, one, unit
+from tests.support.days import ago
 from xiqiao.accounts.admin.actions import issue_slip, open_account, open_account_for
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import can_sign_in, member_of_account
@@ -181,3 +183,11 @@ def test_second_factor_reset_clears_the_secret_and_ends_sessions(in_db, visitor)
     with in_db:
         assert account("feng").totp_secret is None
         assert one(Entry, act="account.second_factor_reset").facts == {}, "nobody gave a reason"
+
+
+def test_disabled_account_keeps_its_ended_unit_when_saved_unchanged(visitor, in_db):
+    with in_db:
+        disable("gu")
+        account_id, unit_id = account("gu").id, dissolve("樵园社区", ago(1)).id
+    visitor("axi").fill_in(f"/accounts/{account_id}/edit")
+    assert in_db(lambda: account("gu").unit_id) == unit_id
