@@ -91,3 +91,35 @@ def test_undoing_a_removal_does_not_duplicate_a_reuploaded_photograph(feng, in_d
     feng.post(f"{FILES}/putting-back")
     files = in_db(lambda: [(file.file.name, file.position, file.added_by_name) for file in loaded(1).files])
     assert files == [("green.jpg", 2, "冯月好"), ("red.jpg", 3, "冯月好")]
+
+
+def captions_seen_by(reader):
+    return [text for name, text in reader.open(MINUTES).form(WORDS)["fields"].items() if name.startswith("words-")]
+
+
+def test_old_page_keeps_a_caption_that_it_did_not_change(feng):
+    add(feng, "red", "green")
+    old_page = feng.open(MINUTES)
+    feng.fill_in(MINUTES, WORDS, **{"words-1": "会场"})
+    feng.submit(old_page, WORDS, status=303, **{"words-2": "签到表"})
+    assert captions_seen_by(feng) == ["会场", "签到表"]
+    feng.submit(old_page, WORDS, status=303, remove=2)
+    assert captions_seen_by(feng) == ["会场"]
+
+
+def test_caption_that_two_pages_changed_is_refused_with_both_texts(feng):
+    add(feng, "red")
+    old_page = feng.open(MINUTES)
+    feng.fill_in(MINUTES, WORDS, **{"words-1": "会场"})
+    assert "改成了“会场”，您改的“合影”没有保存" in feng.submit(old_page, WORDS, status=409, **{"words-1": "合影"})
+    assert captions_seen_by(feng) == ["会场"]
+    feng.submit(old_page, WORDS, status=303, **{"words-1": "会场"})
+
+
+def test_caption_can_be_changed_and_emptied_after_lost_answers(feng):
+    add(feng, "red")
+    fields = feng.open(MINUTES).form(WORDS)["fields"]
+    for attempt, caption in enumerate(("会", "会场", ""), 1):
+        headers = {**feng.headers(htmx=True), "X-Saves-Itself": "1", "X-Attempt": str(attempt)}
+        feng.client.post(WORDS, data=fields | {"words-1": caption}, headers=headers)
+        assert captions_seen_by(feng) == [caption]

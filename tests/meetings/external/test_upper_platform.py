@@ -6,6 +6,7 @@ from datetime import date
 from tests.meetings.duties.helpers import final
 from tests.meetings.helpers import loaded
 from tests.support.log import logged
+from xiqiao.core.paging import PAGE_SIZE
 from xiqiao.meetings.models import MeetingState, Source
 
 PAGE = "/duties/platform"
@@ -36,3 +37,16 @@ def test_upper_platform_page_shows_pending_records_oldest_first_and_others_newes
         "冯月好勾选会议 会议 已录上级平台",
         "冯月好取消会议 会议 已录上级平台的勾选",
     ]
+
+
+def test_ticking_the_whole_list_is_refused_if_it_has_a_later_record(visitor, in_db):
+    with in_db:
+        for _ in range(PAGE_SIZE + 1):
+            final("东一", DAY)
+    feng = visitor("feng")
+    old_page = feng.open(PAGE)
+    in_db(lambda: final("东一", DAY))
+    feng.submit(old_page, PAGE, status=303, chosen=1)  # the list is as long as before
+    assert "情况有变化" in feng.submit(old_page, PAGE, status=409, everything=PAGE_SIZE + 1)
+    assert len(in_db(lambda: logged("meeting.on_platform"))) == 1
+    assert f"已勾选 {PAGE_SIZE + 1} 份" in feng.open(feng.fill_in(PAGE, everything=PAGE_SIZE + 1).location)
