@@ -218,3 +218,24 @@ def test_notice_and_its_link_say_who_takes_works_until_the_deadline(visitor, con
         loaded(event.id).artworks_until = until
         for path in paths:
             assert ("没有账号的党员请交给本支部" in visitor("feng").open(path)) == is_advised, path
+
+
+def test_old_form_keeps_its_title_and_does_not_bring_back_the_former_text(visitor, hebo):
+    feng, path = visitor("feng"), f"{EVENT}/artworks/1/edit"
+    old_page = feng.open(path)
+    hebo.fill_in(path, text="塘边新柳绿")
+    refusal = feng.submit(old_page, path, status=409, title="月色")
+    assert ("塘边新柳绿" in refusal, refusal.form(path)["fields"]["title"]) == (True, "月色")
+    assert "塘边新柳绿" in feng.open(EVENT)
+    feng.submit(refusal, path, status=303, text="塘边新柳绿")
+    feng.fill_in(path, title="新柳", version=None)  # the form of an earlier release
+
+
+def test_rewritten_artwork_is_not_chosen_unread(visitor, hebo):
+    feng = visitor("feng")
+    old_page = feng.open(EVENT)
+    hebo.fill_in(f"{EVENT}/artworks/1/edit", text="塘边新柳绿")
+    feng.submit(old_page, f"{EVENT}/artworks/1/choice", status=409)
+    assert ["塘边新柳绿" in reader.open(EVENT) for reader in (feng, visitor("mai"))] == [True, False]
+    feng.submit(old_page, f"{EVENT}/artworks/2/choice", status=303)
+    feng.fill_in(EVENT, f"{EVENT}/artworks/1/choice")

@@ -26,6 +26,7 @@ from xiqiao.core.dates import parse_day
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.http.ids import id_of
+from xiqiao.core.paging import list_fingerprint
 from xiqiao.organisation.models import Unit
 
 #: States in which an event allows an act.
@@ -152,6 +153,19 @@ def allowed_events(events: Select[Event], kind: ActKind) -> Select[Event]:
     allowed = events.where(Event.state.in_(ALLOWED_STATES[kind]))
     not_begun = allowed.where(Event.starts_at > now())
     return not_begun if kind in NOT_BEGUN_ONLY and db.session.scalar(select(not_begun.exists())) else allowed
+
+
+def act_fingerprint(events: Select[Event], kind: ActKind) -> str:
+    """Return a digest that changes if the act gains or loses an event, or one moves to another day.
+
+    For 发布 it changes with every edit of a draft.
+    """
+    watched_column = Event.version if kind is ActKind.PUBLISH else Event.day
+    return list_fingerprint(allowed_events(events, kind), Event.id, watched_column)
+
+
+def versions_of(events: Select[Event]) -> dict[int, int]:
+    return dict(db.session.execute(events.with_only_columns(Event.id, Event.version)).all())
 
 
 def ids_of(events: Select[Event]) -> list[int]:

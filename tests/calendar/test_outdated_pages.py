@@ -1,0 +1,113 @@
+"""Buttons on a page that stayed open while its events changed."""
+
+from datetime import timedelta
+from io import BytesIO
+
+import pytest
+
+from tests.calendar.answers import excuse
+from tests.calendar.helpers import drawn_up, edit, loaded, published, put_off, week_without_holiday
+from tests.files.samples import pdf
+from tests.support.actions import plan_event
+from tests.support.days import ago
+from xiqiao.calendar.days.texts import near_day_text, short_day
+from xiqiao.calendar.guides.actions import guide_of
+from xiqiao.calendar.models import EventState
+from xiqiao.core.clock import today
+
+DAY = week_without_holiday(10)
+LIST = "/calendar/manage"
+
+
+def draft_id(**values):
+    return plan_event(drawn_up(day=DAY, **values)).id
+
+
+@pytest.mark.parametrize("act", ["publication", "removal"])
+def test_changed_draft_is_neither_published_nor_deleted(visitor, act):
+    feng, event_id = visitor("feng"), draft_id()
+    path = f"/calendar/events/{event_id}"
+    old_page = feng.open(path)
+    edit(loaded(event_id), content="慰问老党员")
+    assert "情况有变化" in feng.submit(old_page, f"{path}/{act}", status=409)
+    assert loaded(event_id).state is EventState.DRAFT
+    feng.submit(old_page, f"{path}/{act}", status=303, seen=None)  # the form of an earlier release
+
+
+@pytest.mark.parametrize("act", ["publication", "removal"])
+def test_own_upload_and_a_change_of_another_event_refuse_nothing(visitor, act):
+    feng, path = visitor("feng"), f"/calendar/events/{draft_id()}"
+    page = feng.open(path)
+    feng.post(f"{path}/files", status=303, file=(BytesIO(pdf()), "方案.pdf"))
+    edit(loaded(draft_id()), content="慰问老党员")
+    assert feng.submit(page, f"{path}/{act}").status == 303
+
+
+def test_changed_guide_is_not_published(visitor):
+    lin, year = visitor("lin"), today().year + 1
+    path = f"/calendar/guides/{year}/9"
+    lin.fill_in(f"{path}/edit", topic="学党章")
+    old_page = lin.open(path)
+    visitor("zhou").fill_in(f"{path}/edit", topic="学党史")
+    lin.submit(old_page, f"{path}/publication", status=409)
+    assert guide_of(year, 9).published_at is None
+    lin.fill_in(path, f"{path}/publication")
+
+
+def test_moved_meeting_is_not_entered_as_missed(visitor):
+    feng, event_id = visitor("feng"), published(day=ago(3)).id
+    path = f"/calendar/events/{event_id}"
+    old_page = feng.open(path)
+    put_off(loaded(event_id), DAY)
+    refusal = feng.submit(old_page, f"{path}/cancellation", status=422)
+    assert f"刚刚改到了{near_day_text(loaded(event_id))}" in refusal
+    assert loaded(event_id).state is EventState.MOVED
+
+
+@pytest.mark.parametrize("act", ["cancel", "put_off"])
+@pytest.mark.parametrize("moved", [0, 1])
+def test_act_on_ticked_events_is_refused_once_with_their_new_days(visitor, act, moved):
+    event_ids = [published(day=DAY + timedelta(days), kinds=("activity",)).id for days in (0, 1)]
+    feng, new_day = visitor("feng"), DAY + timedelta(10)
+    path = feng.fill_in(LIST, act=act, chosen=event_ids).location
+    old_page = feng.open(path)
+    put_off(loaded(event_ids[moved]), new_day)
+    refusal = feng.submit(old_page, path, status=422, why="别的", reason="修路", day=DAY + timedelta(3))
+    assert f"{short_day(new_day)}，共 2 项" in refusal
+    assert loaded(event_ids[1 - moved]).state is EventState.PUBLISHED
+    assert refusal.form(path)["fields"]["reason"] == "修路"
+    feng.submit(refusal, path, status=303)
+
+
+def test_reply_and_new_content_do_not_refuse_a_cancellation_of_ticked_events(visitor):
+    feng, event_id = visitor("feng"), published(day=DAY, wants_reply=True).id
+    path = feng.fill_in(LIST, act="cancel", chosen=event_id).location
+    page = feng.open(path)
+    excuse(loaded(event_id), "何炳坤")
+    edit(loaded(event_id), content="慰问老党员")
+    feng.submit(page, path, status=303)
+    assert loaded(event_id).state is EventState.CANCELLED
+
+
+def test_ticked_draft_is_published_unless_it_has_changed(visitor):
+    feng, changed_id, other_id = visitor("feng"), draft_id(), draft_id()
+    old_page = feng.open(LIST)
+    edit(loaded(changed_id), content="慰问老党员")
+    feng.submit(old_page, LIST, status=409, act="publish", chosen=[changed_id, other_id])
+    feng.submit(old_page, LIST, status=303, act="publish", chosen=other_id)
+    assert (loaded(changed_id).state, loaded(other_id).state) == (EventState.DRAFT, EventState.PUBLISHED)
+
+
+def test_whole_list_with_a_later_draft_is_printed_but_not_published(visitor, repeat):
+    repeat()  # its row stands for several events, so that the list offers 全部
+    feng = visitor("feng")
+    old_page = feng.open(LIST)
+    later_id = draft_id(title="后来的草稿")
+    feng.submit(old_page, LIST, status=409, act="publish", everything="y")
+    assert loaded(later_id).state is EventState.DRAFT
+    assert "后来的草稿" in feng.submit(old_page, LIST, status=200, act="print", everything="y")
+
+    page = feng.open(LIST)
+    published(day=DAY)
+    feng.submit(page, LIST, status=303, act="publish", everything="y")
+    assert loaded(later_id).state is EventState.PUBLISHED
