@@ -28,6 +28,14 @@ class VersionConflict(RuleBroken):
         super().__init__("有人在您打开页面之后改过，这次没有办。请看清现在的情况再办。")
 
 
+class OutdatedPage(VersionConflict):
+    """Refusal of a button whose page showed an earlier state. The page at `present_url` shows the present one."""
+
+    def __init__(self, present_url: str = "") -> None:
+        super().__init__()
+        self.present_url = present_url
+
+
 class Busy(Exception):
     """Error for a writer whose turn did not come in time. The person may simply try again."""
 
