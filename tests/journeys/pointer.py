@@ -8,8 +8,8 @@ from tests.clock import install_page_clock
 
 #: Milliseconds within which the system counts clicks on one spot as a double click.
 DOUBLE_CLICK = 500
-#: Milliseconds that pass after each press, in which htmx settles a response.
-SETTLING = 50
+#: Milliseconds that htmx needs to settle a response. A press that first saves the page waits as long for its turn.
+SETTLING = 25
 
 
 class Pointer:
@@ -40,7 +40,7 @@ class Pointer:
 
     def press(self, spot, after=1000):
         """Press this point so many milliseconds after the last press, and wait for the response."""
-        self.page.clock.run_for(after - SETTLING)
+        self.page.clock.run_for(after - 2 * SETTLING)
         self.clicks = self.clicks + 1 if spot == self.spot and after <= DOUBLE_CLICK else 1
         self.spot = spot
         if self.is_mouse:
@@ -49,6 +49,7 @@ class Pointer:
             self.page.mouse.up(click_count=self.clicks)
         else:
             self.page.touchscreen.tap(*spot)
+        self.page.clock.run_for(SETTLING)
         self.rest(SETTLING)
 
     def once(self, selector):
