@@ -193,6 +193,19 @@ class TestTheChoiceOfTeams:
         lin.submit(page, self.CHOICE, status=303, judge_1="2", judge_2="1")
         assert in_db(lambda: teams_of(loaded(1))) == {1: {1, 4, 6}, 2: {1, 4, 6}, 3: {2, 3, 5}}
 
+    def test_saving_keeps_an_added_judge_in_unchanged_rows(self, lin, in_db):
+        for judge_id in ("2", "4"):
+            lin.fill_in(f"{self.PAGE}/more", judge_id=judge_id, station_id="1", reason="熟悉情况")
+        lin.fill_in(self.PAGE, self.CHOICE)
+        assert in_db(lambda: teams_of(loaded(1))) == {1: {1, 2, 3, 4, 5}, 2: {1, 3, 5}, 3: {2, 4, 6}}
+        lin.fill_in(self.PAGE, self.CHOICE, judge_1="2", judge_2="1")
+        assert in_db(lambda: teams_of(loaded(1))) == {1: {2, 3, 4, 5}, 2: {2, 3, 5}, 3: {1, 4, 6}}
+
+    def test_new_proposal_drops_an_added_judge(self, lin, in_db):
+        lin.fill_in(f"{self.PAGE}/more", judge_id="2", station_id="1", reason="熟悉情况")
+        lin.fill_in(self.PAGE, each="3")
+        assert in_db(lambda: teams_of(loaded(1))[1]) == {1, 3, 5}
+
     def test_form_of_an_earlier_release_stores_the_rows_that_it_sends(self, lin, in_db):
         lin.post(self.CHOICE, status=303, act="choose", judge_1="2", judge_2="1")
         assert in_db(lambda: teams_of(loaded(1))) == {1: {2, 3, 5}, 2: {2, 3, 5}, 3: {1, 4, 6}}

@@ -88,23 +88,27 @@ def assign_teams(round_: Round, stations: Sequence[Station], judges_each: int, *
         raise RuleBroken(f"评委只有 {len(judges)} 名。", "each")
     propose_recusals(round_, by=by, at=at)
     plan = propose_teams(judges, stations, excluded=exclusions_of(round_), judges_each=judges_each)
+    _clear_teams(round_)
     choose_teams(round_, stations, plan, by=by, at=at)
 
 
 def choose_teams(round_: Round, stations: Sequence[Station], plan: TeamPlan, *, by: Person, at: datetime) -> None:
     """Assign each team's judges to the stations of its villages. Raises RuleBroken if a station gets too few.
 
+    A judge who was added to a station (加派) stays there unless the judge or the village changes teams.
     After the first mark only judges and stations without a team can join one; all others keep their assignments.
     """
     refuse_after_scoring(round_)
     propose_recusals(round_, by=by, at=at)
+    excluded = exclusions_of(round_)
     if not is_marked(round_):
+        kept = [pair for pair in _unchanged_assignments(round_, stations, plan) if pair not in excluded]
         _clear_teams(round_)
+        db.session.add_all(Assignment(judge_id=judge_id, station_id=station_id) for judge_id, station_id in kept)
     elif not stored_plan(round_, stations).villages:
         _refuse_marked(round_)
     new_judge_ids = _join_teams({judge: plan.judges.get(judge.id) for judge in round_.active_judges})
     new_station_ids = _join_teams({station: plan.villages.get(village_of(station)) for station in stations})
-    excluded = exclusions_of(round_)
     teams = teams_of(round_) or defaultdict(set)
     smallest_panel = round_.rules.smallest_panel
     for station in stations:
@@ -119,6 +123,22 @@ def choose_teams(round_: Round, stations: Sequence[Station], plan: TeamPlan, *, 
     db.session.flush()
     audit_log("round.teams_assigned", by=by, about=round_.reference, each=round_.judges_each)
     invite_panel_anew(round_, by=by, at=at)
+
+
+def _unchanged_assignments(round_: Round, stations: Sequence[Station], plan: TeamPlan) -> list[tuple[int, int]]:
+    """Return judge id and station id of each assignment whose judge and village keep their teams under this plan."""
+    teams = teams_of(round_)
+    if not teams:
+        return []
+    old_villages = stored_plan(round_, stations).villages
+    villages = {village for village, team in old_villages.items() if team == plan.villages.get(village)}
+    judge_ids = {judge.id for judge in round_.active_judges if judge.team == plan.judges.get(judge.id)}
+    return [
+        (judge_id, station.id)
+        for station in stations
+        if village_of(station) in villages
+        for judge_id in teams[station.id] & judge_ids
+    ]
 
 
 def _join_teams(teams: Mapping[Judge | Station, int | None]) -> set[int]:
