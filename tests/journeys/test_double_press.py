@@ -256,7 +256,7 @@ def test_double_click_confirms_an_import_once(at, house):
         path = f"/imports/batches/{batch.id}"
     lin = at(lambda house: ("lin", path))
     assert_posted_once(lin, button("导入 1"), "form[method=post] button")
-    lin.person.sees("已导入")
+    lin.person.arrives("导入了 1 人")
 
 
 @only_mouse
