@@ -2,6 +2,8 @@
 
 import pytest
 
+from tests.matters.telling import accepted, done, rated, reported
+from tests.support.cast import account
 from xiqiao.matters.handling.readable import ReadableTexts
 from xiqiao.matters.models import EVALUATION, JOINED_EVENT, Matter, Report, Satisfaction, Step, Track
 from xiqiao.organisation.models import Unit
@@ -70,3 +72,9 @@ def test_matter_description_is_masked_or_hidden_depending_on_who_views_it(
 def test_printed_step_names_its_handler_but_no_reporter(by_unit, by_name, values, printed):
     step = Step(**{"entry": "text", "by_name": by_name, "by_unit": by_unit, **values})
     assert HOLDER.printed_author(Matter(report=Report(name="何波")), step) == printed
+
+
+def test_printed_rating_hides_the_account_of_staff_who_reported_under_another_name(context):
+    matter = rated(done(accepted(reported(name="梁女士", account=account("liang"))), "修好了"), by="liang")
+    (rating,) = (step for step in matter.steps if step.satisfaction)
+    assert HOLDER.printed_author(matter, rating) == "反映人"

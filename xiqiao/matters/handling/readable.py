@@ -7,6 +7,7 @@ from typing import NamedTuple
 from xiqiao.core.display.formatting import brief_day, shortened
 from xiqiao.core.text.phones import without_phones
 from xiqiao.matters.models import ANSWER, EVALUATION, MILESTONES, NOTICE, Matter, Step
+from xiqiao.matters.reports.actions import reporter_account
 from xiqiao.matters.steps import is_vote
 from xiqiao.matters.workflow.vote_records import tally_text
 
@@ -59,8 +60,8 @@ class ReadableTexts:
 
     def printed_author(self, matter: Matter, step: Step) -> str:
         """Return the author for paper, which anybody may see. It names no reporter, not even one who is staff."""
-        has_reporters_name = matter.report is not None and step.by_name and step.by_name == matter.report.name
-        is_own_step = has_reporters_name and (step.is_of_reporter or not step.by_unit)
+        may_be_own_step = step.by_name and (step.is_of_reporter or not step.by_unit)
+        is_own_step = may_be_own_step and step.by_name in _reporter_names(matter)
         is_reaction = "report" in step.details  # an objection, or the rating of a joined report
         return "反映人" if is_own_step or is_reaction else step.author
 
@@ -77,3 +78,8 @@ class ReadableTexts:
         if not (self.has_report(matter) or self.has_content(matter)):
             return ""
         return self.text(matter.text) + (f"（{self.text(matter.place)}）" if matter.place else "")
+
+
+def _reporter_names(matter: Matter) -> set[str]:
+    """Return the name typed in the report, and that of the reporter's account, which signs their steps."""
+    return {named.name for named in (matter.report, reporter_account(matter)) if named}
