@@ -31,6 +31,18 @@ def test_longest_cards_print_whole_on_one_sheet(walker, house):
     assert (sheet.startswith("党员三亮何炳坤"), sheet.count("解决困")) == (True, 6)
 
 
+def test_card_with_many_short_lines_stays_on_one_sheet(walker, house):
+    with house.app.app_context():
+        village, author = unit("樵东村"), member("何炳坤")
+        village.brand = "红棉聊天室"
+        village.brand_text = author.pledge = "\n\n".join(["走访独居长者"] * 15)
+        paths = f"/brands?card={village.id}", f"/pledges?card={author.id}"
+        db.session.commit()
+    lin = walker("lin")
+    for path in paths:
+        assert [sheet.count("走访独居长者") for sheet in printed(lin, path)] == [15]
+
+
 def test_shorter_cards_share_a_sheet_and_wrap_a_long_word(walker, house):
     with house.app.app_context():
         member("何炳坤").pledge = "W" * 60
