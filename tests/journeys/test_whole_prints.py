@@ -75,3 +75,10 @@ def test_grant_review_prints_the_accepted_differences(walker, house):
     reviewer.sign_in_as("aan")
     reviewer.fill_in(links_on(reviewer.open("/grants/review"), action)[0], action, reason="另有人办")
     assert "另有人办" in "".join(printed(walker("aan"), "/grants/review"))
+
+
+def test_grant_review_prints_the_heading_of_the_grants_and_no_buttons(walker):
+    aan = walker("aan").open("/grants/review")
+    aan.page.emulate_media(media="print")
+    assert aan.page.get_by_role("heading", name="现有授权").is_visible()
+    assert aan.page.locator("main .button:visible").count() == 0
