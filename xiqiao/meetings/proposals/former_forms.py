@@ -6,7 +6,9 @@ The macro `hidden_fields` marks each form of this release, so a new button never
 from flask import request
 from flask_login import current_user
 
-from xiqiao.meetings.models import LECTURER, Meeting, refuse_settled
+from xiqiao.core.authority import may
+from xiqiao.meetings.models import CRITICISM, LECTURER, Meeting, refuse_settled
+from xiqiao.meetings.policy import has_criticism
 from xiqiao.meetings.proposals.answers import take_former_defaults
 from xiqiao.meetings.queries import load_meeting, sibling_records
 from xiqiao.meetings.records.creation import name_as_recorder
@@ -31,7 +33,14 @@ def answer_as_before(meeting: Meeting) -> None:
         name_as_recorder(meeting, current_user)
     meeting.note_answers(LECTURER)
     if is_guessing_form():
+        would_open_files = _has_unseen_files(meeting) and not has_criticism(meeting)
         take_former_defaults(meeting)
+        if would_open_files:
+            meeting.ask_again(CRITICISM)
+
+
+def _has_unseen_files(meeting: Meeting) -> bool:
+    return bool(meeting.files) and not may("read_meeting_files", meeting)
 
 
 def begin_as_before(meeting: Meeting) -> None:
