@@ -131,6 +131,6 @@ def test_warning_about_a_guessed_day_disappears_once_the_day_is_corrected(visito
 def test_start_form_never_takes_the_day_or_kind_from_the_text_silently(visitor):
     feng = Clerk(visitor("feng"), "/meetings/new").paste(f"党课记录\n时间：{ago(9)}")
     buttons = feng.tree.get_element_by_id("main").xpath(".//*[@type='submit'] | .//button[not(@type)]")
-    assert {button.get("name") for button in buttons} == {"begin", "act", "offer"}
+    assert {button.get("name") for button in buttons} == {"begin", "act", "offer", "pictures_are"}
     feng.press("开始记录", day="")
     assert ("请选择或者填写日期。" in feng.page, "请选择会议类别。" in feng.page) == (True, True)
