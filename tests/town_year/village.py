@@ -106,7 +106,9 @@ def type_minutes(organiser, branch):
 
 def photograph_book(organiser, branch):
     organiser.attach("Word 文件", "记录本.jpg", picture(colour=(BRANCHES.index(branch) * 40, 0, 0)))
-    organiser.click("开始记录", "都对")
+    organiser.click("开始记录")
+    organiser.click_name(f"{branch}党群服务站")
+    organiser.click_name(MEMBERS[branch][0], near="主持人")
     organiser.click_name(ORGANISER, near="记录人")
     organiser.click_name("0 人")
     organiser.click("都没有", "登记纸质签字", "登记签字并定稿")

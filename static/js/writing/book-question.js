@@ -16,3 +16,11 @@ window.xiqiao.behaviour('book-question', (question) => {
   form.addEventListener('change', update);
   update();
 });
+
+/* The Enter key gives no answer, so the server asks again. A replaced page first moves to its heading; act after that. */
+window.xiqiao.behaviour('open-book-question', (question) => {
+  window.setTimeout(() => {
+    question.focus({ preventScroll: true });
+    question.scrollIntoView({ block: 'center' });
+  });
+});
