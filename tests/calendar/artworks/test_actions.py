@@ -239,3 +239,12 @@ def test_rewritten_artwork_is_not_chosen_unread(visitor, hebo):
     assert ["塘边新柳绿" in reader.open(EVENT) for reader in (feng, visitor("mai"))] == [True, False]
     feng.submit(old_page, f"{EVENT}/artworks/2/choice", status=303)
     feng.fill_in(EVENT, f"{EVENT}/artworks/1/choice")
+
+
+def test_refused_form_names_the_file_that_was_not_stored(visitor, hebo):
+    path = f"{EVENT}/artworks/2/edit"
+    old_page = hebo.open(path)
+    visitor("feng").fill_in(path, title="福字一幅")
+    refusal = hebo.submit(old_page, path, status=409, upload=(io.BytesIO(photograph("blue")), "重写.jpg"))
+    assert "文件没有存上，请重新选：重写.jpg" in refusal
+    assert "请重新选" not in hebo.submit(old_page, path, status=409)
