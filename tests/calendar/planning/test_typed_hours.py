@@ -2,11 +2,15 @@
 
 import pytest
 
-from tests.calendar.helpers import at, loaded
+from tests.calendar.helpers import at, loaded, published, week_without_holiday
 from tests.calendar.importing.helpers import YEAR, plan_of_office
 from tests.support.batches import confirmed
 from tests.support.cast import one
+from xiqiao.calendar.announcements.card_texts import card_entry
+from xiqiao.calendar.guides.local_facts import local_facts_of
 from xiqiao.calendar.models import Event
+from xiqiao.core.clock import start_of_day
+from xiqiao.core.dates import ONE_DAY
 
 
 @pytest.mark.parametrize("time_cell", ["", "晚饭后", "下午"])
@@ -24,3 +28,13 @@ def test_typed_hours_replace_the_whole_day_of_an_imported_event(visitor, time_ce
 
     feng.fill_in(path, is_whole_day="y")
     assert loaded(event_id).is_whole_day
+
+
+def test_former_whole_day_is_not_announced_as_midnight(visitor):
+    day = week_without_holiday(10)
+    event_id = published(starts_at=start_of_day(day), ends_at=start_of_day(day + ONE_DAY), is_whole_day=True).id
+    feng, path = visitor("feng"), f"/calendar/events/{event_id}"
+    feng.fill_in(f"{path}/edit", starts="19:30", ends="21:00", reason="时间定了")
+    event = loaded(event_id)
+    for text in (feng.open(f"{path}/text").words, card_entry(event, local_facts_of(event), [], None).note):
+        assert ("原定" in text, "00:00" in text) == (True, False)
