@@ -6,13 +6,13 @@ from typing import NamedTuple
 from flask import url_for
 
 from xiqiao.calendar.agenda.lines import AgendaLine, Circle
-from xiqiao.calendar.days.texts import short_day, time_text
+from xiqiao.calendar.days.texts import former_start_text, short_day, time_text
 from xiqiao.calendar.events.announced_changes import day_before_last_move
 from xiqiao.calendar.models import EventState, NoticeKind
 from xiqiao.calendar.reminders.queries import Notice
 from xiqiao.core.clock import local_day
 from xiqiao.core.desk import TodoItem
-from xiqiao.core.display.formatting import brief_day, moment
+from xiqiao.core.display.formatting import brief_day
 from xiqiao.core.http.features import is_on
 
 #: Items without a deadline are folded away only if at least this many others stay in view.
@@ -90,7 +90,7 @@ def next_change_text(notice: Notice) -> str:
     event = notice.event
     if notice.is_restored or event.state is not EventState.MOVED or not event.told_starts_at:
         return notice.detail
-    parts = [f"原定{moment(event.told_starts_at)}"]
+    parts = [f"原定{former_start_text(event.told_starts_at)}"]
     left_day = day_before_last_move(event)
     if left_day and left_day != local_day(event.told_starts_at):
         parts.append(f"曾改到{brief_day(left_day)}")
