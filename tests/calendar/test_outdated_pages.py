@@ -34,6 +34,14 @@ def test_changed_draft_is_neither_published_nor_deleted(visitor, act):
     feng.submit(old_page, f"{path}/{act}", status=303, seen=None)  # the form of an earlier release
 
 
+def test_draft_is_not_deleted_with_an_unseen_attachment_of_a_colleague(visitor):
+    feng, path = visitor("feng"), f"/calendar/events/{draft_id()}"
+    old_page = feng.open(path)
+    visitor("wen").post(f"{path}/files", status=303, file=(BytesIO(pdf()), "方案.pdf"))
+    assert "情况有变化" in feng.submit(old_page, f"{path}/removal", status=409)
+    feng.fill_in(path, f"{path}/removal", status=303)
+
+
 @pytest.mark.parametrize("act", ["publication", "removal"])
 def test_own_upload_and_a_change_of_another_event_refuse_nothing(visitor, act):
     feng, path = visitor("feng"), f"/calendar/events/{draft_id()}"
