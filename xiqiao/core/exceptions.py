@@ -31,8 +31,9 @@ class VersionConflict(RuleBroken):
 class OutdatedPage(VersionConflict):
     """Refusal of a button whose page showed an earlier state. The page at `present_url` shows the present one."""
 
-    def __init__(self, present_url: str = "") -> None:
+    def __init__(self, present_url: str = "", sentence: str = "") -> None:
         super().__init__()
+        self.sentence = sentence or self.sentence
         self.present_url = present_url
 
 
