@@ -83,6 +83,18 @@ def test_stale_photograph_form_saves_only_its_changed_fields(visitor):
     )
 
 
+def test_caption_that_a_colleague_changed_is_replaced_only_after_it_was_shown(visitor):
+    feng, path = visitor("feng"), f"{EVENT}/photographs/edit"
+    send(feng, photograph("red"))
+    field, old_page = f"p{photographs_of(loaded(1))[0].id}-caption", feng.open(path)
+    visitor("wen").fill_in(path, **{field: "合影"})
+    refusal = feng.submit(old_page, path, status=422, **{field: "会场"})
+    assert "改成了“合影”" in refusal
+    assert photographs_of(loaded(1))[0].caption == "合影"
+    feng.submit(refusal, path, status=303)
+    assert photographs_of(loaded(1))[0].caption == "会场"
+
+
 def pictured(*args, **more):
     """Return the first of two photographs of a new event."""
     event = published(*args, **more)
