@@ -29,11 +29,11 @@ from tests.support.actions import confirm
 from tests.support.cast import account, unit
 from tests.support.engines import drop
 from xiqiao import create_app
-from xiqiao.config import ROOT
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.files.uploads import Received, inspect
 from xiqiao.meetings.attachments.actions import add_files
+from xiqiao.operations.version import version_text
 
 RECORDS, PAGES_EACH, DOWNLOADS = 31, 3, 4
 
@@ -51,7 +51,7 @@ def main(checkout: str = "") -> None:
             db.session.commit()
             db.engine.dispose()
         with serving(settings, processes=1) as server:
-            print(ROOT, flush=True)
+            print(version_text(), flush=True)
             _measure_download(server, book)
             _measure_card_beside_downloads(server, book, card)
     finally:
@@ -72,6 +72,7 @@ def add_photographed_record(day: date, pages: list[Received]) -> None:
     add_files(meeting, pages, by=account("feng"), at=now())
     meeting.note_answers(*ALL_ANSWERED)
     confirm(committed(meeting))
+    db.session.commit()
 
 
 def _page(name: str) -> Received:
