@@ -50,7 +50,7 @@ REMEDIES = {
     "office_figures": ("党建办录入", "office_figure.edit"),
     "results": ("查看结果", "result.index"),
     "objections": ("答复异议", "objection.index"),
-    "upheld": ("更正", "objection.index"),
+    "upheld": ("更正成立的异议", "objection.index"),
     "amendments": ("更正", "publication_amendment.index"),
 }
 #: Sentence and button label by the next stage, shown when nothing blocks it.
