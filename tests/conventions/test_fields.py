@@ -8,10 +8,10 @@ from werkzeug.datastructures import MultiDict
 from wtforms import DecimalField, IntegerField, StringField
 
 from tests.conventions.sources import subclasses_of
-from xiqiao.accounts.settings import IDLE_MINUTES
 from xiqiao.config import ROOT
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.forms import Form
+from xiqiao.rulebook.settings import NAME_ORDER
 from xiqiao.rulebook.views import RuleForm
 
 pytestmark = pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
@@ -37,7 +37,7 @@ def typed_fields(base, typed):
     """Yield each text field of each form, filled with this text: its name, the form, the field."""
     for kind in subclasses_of(base):
         if vars(sys.modules[kind.__module__]).get(kind.__name__) is kind:
-            form = kind(*((IDLE_MINUTES,) if kind is RuleForm else ()), formdata=Everything(typed))
+            form = kind(*((NAME_ORDER,) if issubclass(kind, RuleForm) else ()), formdata=Everything(typed))
             yield from (
                 (f"{kind.__name__}.{field.name}", form, field)
                 for field in form

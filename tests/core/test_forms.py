@@ -11,7 +11,6 @@ from wtforms import BooleanField, RadioField, StringField
 
 from tests.conventions.sources import subclasses_of
 from tests.support.cast import account
-from xiqiao.accounts.settings import IDLE_MINUTES
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, VersionConflict, refusals, refuse, refuse_all, required_text
 from xiqiao.core.fields import (
@@ -24,6 +23,7 @@ from xiqiao.core.fields import (
 )
 from xiqiao.core.forms import EditForm, Form, form_view, reason_form
 from xiqiao.resources.models import PlaceAccess
+from xiqiao.rulebook.settings import NAME_ORDER
 from xiqiao.rulebook.views import RuleForm
 
 
@@ -36,7 +36,7 @@ def test_every_form_treats_a_missing_text_field_as_empty(app):
     forms = named_kinds_of(Form)
     with app.test_request_context(method="POST"):
         for kind in forms:
-            needs = (IDLE_MINUTES,) if kind is RuleForm else ()
+            needs = (NAME_ORDER,) if issubclass(kind, RuleForm) else ()
             without = kind(*needs, formdata=MultiDict({"another": "field"}))
             texts = {field.name: "" for field in without if isinstance(field, StringField)}
             empty = kind(*needs, formdata=MultiDict(texts | {"another": "field"}))

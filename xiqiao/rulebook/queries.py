@@ -37,6 +37,11 @@ def history(definition: Definition[Any]) -> list[First[Any] | RuleRow]:
     return sorted(oldest_first, key=lambda setting: setting.valid_from)[::-1]
 
 
+def timeline(definition: Definition[T]) -> dict[date, T]:
+    """Map each day on which a value of the rule begins to that value, the earliest day first."""
+    return {setting.valid_from: setting.value for setting in reversed(history(definition))}
+
+
 def changed_rows() -> dict[str, list[RuleRow]]:
     """Return all stored rows by key. They are cached for the transaction, since each page reads several rules."""
     return once_a_transaction(CACHE_KEY, lambda: grouped_rows((row.key, row) for row in db.session.scalars(ALL_ROWS)))
