@@ -12,7 +12,7 @@ from xiqiao.imports.cells.columns import plain_header, spaceless
 from xiqiao.imports.cells.readers import shown_text
 from xiqiao.imports.formats.raw_sheets import RawSheet
 
-#: Cell that says nothing.
+#: Cell without content to keep: blanks to fill in, a total, or a label such as 附件1.
 BLANK = re.compile(
     r"([^:,;。]{1,12}:_*)*([\d_]*年[\d_]*月[\d_]*日?)?"  # blanks to fill in: 考评人： 日期： 年 月 日
     rf"|[^:,;。]{{0,8}}({TOTAL.pattern})[\d.:()分]*"  # 组织建设小计
@@ -34,9 +34,10 @@ def unread_tables(sheets: Sequence[RawSheet], read_sheet: RawSheet) -> Iterator[
 def unread_rows(
     sheet: RawSheet, reading: TableReading, title: str, later_sheets: Sequence[RawSheet] = ()
 ) -> Iterator[TableRemark]:
-    """Yield the rows with words that are neither in the lines, nor in the header, nor in the table's `title`.
+    """Yield a remark for each row whose text is not already part of an indicator, the header or the `title`.
 
-    The paragraphs below a Word table, and below the later ones, count as its last rows.
+    Blanks to fill in and totals are skipped. The paragraphs below a Word table, and below later tables, count as
+    further rows.
     """
     between = [[shown_text(cells[0]) for _, _, cells in later.rows[: later.paragraph_rows]] for later in later_sheets]
     paragraphs = chain(*between, [sheet, *later_sheets][-1].texts_below)
@@ -57,6 +58,9 @@ def unread_rows(
 
 
 def _is_for_judges(text: str) -> bool:
-    """Return whether to propose a row for the criteria: it begins neither like a signature nor like a section."""
+    """Guess whether an unread row belongs in the criteria: true for 注:资料不全的酌情扣分.
+
+    It is false for a signature (考评人:) and for the name of a section (一、硬件设施).
+    """
     label, colon, _ = text.partition(":")
     return label.endswith(("。", ";")) or not (SIGNATURE.search(label + colon) or SECTION.match(label))

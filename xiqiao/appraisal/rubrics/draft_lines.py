@@ -24,7 +24,7 @@ from xiqiao.appraisal.rubrics.indicators import (
 )
 from xiqiao.appraisal.rubrics.models import RubricVersion
 
-#: Kind that a column of measures implies, for a line whose words do not tell it.
+#: Kind that a filled column such as 档次 implies, for a line whose criteria are unclear.
 KINDS_BY_MEASURE = {
     "only": IndicatorKind.MANUAL,
     "step": IndicatorKind.MANUAL,
@@ -73,12 +73,12 @@ class DraftLine:
 
     @property
     def is_marked(self) -> bool:
-        """Return whether the line is marked by its scale: by each judge, or by two people for all of them."""
+        """Return whether judges or two collectors mark the line, unlike office figures, adjustments and 系统数据."""
         return self.gathering is not Gathering.OFFICE and self.kind not in (*ADJUSTMENT_KINDS, IndicatorKind.AUTO)
 
     @property
     def marking_text(self) -> str:
-        """Describe how the line is marked, also if that is unclear (待确认) or not the task of the judges."""
+        """Describe how the line is marked: 每处扣 1，最多 4. Other results are 待确认 (unclear) and 评委不打."""
         if self.kind is None or self.is_unclear:
             return "待确认"
         if self.gathering is Gathering.OFFICE or (self.kind in ADJUSTMENT_KINDS and not self.scale.per):
@@ -88,9 +88,9 @@ class DraftLine:
 
     @property
     def reading(self) -> WordingReading:
-        """Parse criteria, title and 考评方式, and return the first reading that raises no question.
+        """Parse how the line is marked from its criteria, title or 考评方式, whichever is the first to be clear.
 
-        If all raise one, return the first. The texts are parsed again on each access.
+        If all are unclear, return the question about the first. The texts are parsed again on each access.
         """
         texts = [text for text in (self.text, self.title, self.way) if text] or [""]
         most = self.scale.most
@@ -107,15 +107,16 @@ class DraftLine:
             kind = next((kind for name, kind in KINDS_BY_MEASURE.items() if getattr(self.scale, name)), None)
             return replace(self, kind=kind).as_worded if kind and not self.kind else self
         known_measures = {name: value for name, value in vars(self.scale).items() if value}
-        # Points that were read could lie between the office's own steps.
+        # Parsed points could lie between the steps that the office set, so its steps take precedence.
         scale = replace(reading.scale, only=() if self.scale.step else reading.scale.only, limits=self.scale.limits)
         return replace(self, kind=reading.kind, scale=replace(scale, **known_measures))
 
     @property
     def with_known_limits(self) -> "DraftLine":
-        """Return a line of an earlier release as it is stored today, for use in a new round.
+        """Return the line with `scale.limits` filled in, so that a table of an earlier release can start a new round.
 
-        Such a line does not say which measures the office set. They are those that reading does not yield.
+        Earlier releases did not store which measures the office set itself, and which were parsed from the criteria.
+        A measure counts as the office's if parsing the criteria does not give it, and it is no default.
         """
         if self.scale.limits is not None:
             return self
@@ -134,7 +135,7 @@ class DraftLine:
 
     @property
     def as_stored(self) -> "DraftLine":
-        """Return the line without the measures and the gathering that its kind does not use."""
+        """Return the line ready for storing, without the scale fields and `gathering` that its kind does not use."""
         names = (*MEASURES[self.kind], *OPTIONAL_MEASURES.get(self.kind, ())) if self.kind else ()
         limits = self.scale.limits and frozenset(filter(self.scale.is_limit, self.scale.limits.intersection(names)))
         scale = Scale(self.scale.most, limits=limits, **{name: getattr(self.scale, name) for name in names})
@@ -143,9 +144,9 @@ class DraftLine:
 
 
 def reworded(line: DraftLine, title: str, text: str) -> DraftLine:
-    """Return the line with corrected words, and with the buttons that these words propose.
+    """Return the line with a new title and criteria, and with its kind and scale parsed again from them.
 
-    The office's own limits and its own choice of a kind stay. Words that are unclear propose free scoring.
+    Limits and a kind that the office chose itself are kept. If the new text is unclear, judges score freely.
     """
     new_line = replace(line, title=title, text=text)
     limits = line.scale.limits
@@ -173,7 +174,10 @@ class TableRemark(NamedTuple):
 
 
 def with_remark(lines: Sequence[DraftLine], row: int, text: str) -> list[DraftLine]:
-    """Add the words of a row to the criteria of the nearest line above it that judges score, else of their first."""
+    """Return the lines with `text`, a remark from that row of the file, appended to the criteria of one of them.
+
+    That is the nearest line above the row that judges score. If there is none above, it is the first such line.
+    """
     judged = [line for line in lines if line.is_marked and line.gathering is Gathering.PER_JUDGE] or lines
     above = [line for line in judged if line.row < row]
     nearest = above[-1:] or judged[:1]
@@ -181,7 +185,7 @@ def with_remark(lines: Sequence[DraftLine], row: int, text: str) -> list[DraftLi
 
 
 def line_as_plain(line: DraftLine) -> dict[str, Any]:
-    """Return a line as plain data, which `line_from` reads."""
+    """Serialise a line as JSON data, which `line_from` reads."""
     return vars(line) | {
         "scale": scale_as_plain(line.scale),
         "kind": line.kind and line.kind.value,
@@ -206,7 +210,7 @@ def line_from(data: Mapping[str, Any]) -> DraftLine:
 
 
 def lines_of(rubric: RubricVersion) -> list[DraftLine]:
-    """Return the lines of a version, from which another one can be made."""
+    """Return the indicators of a stored version as editable lines, from which a new version can be made."""
     # In a table with typed weights, those that happen to equal their points were typed too.
     weighted = [indicator for indicator in rubric.indicators if indicator.kind not in ADJUSTMENT_KINDS]
     with_own_weight = weighted if any(indicator.own_weight for indicator in weighted) else []

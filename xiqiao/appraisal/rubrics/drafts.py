@@ -68,10 +68,7 @@ class RubricDraft(Model, Versioned):
 def store_draft(
     draft: RubricDraft, *, category: Category, name: str, source: str, by: Person, at: datetime
 ) -> RubricDraft:
-    """Store a draft until somebody has checked it.
-
-    `read_rubric` returns it unsaved, with only what the file tells: lines, notes and a proposed name.
-    """
+    """Save a draft from `read_rubric` with its category, name and source, and log it. It waits there for its check."""
     draft.category = category
     draft.name = name
     draft.source = source

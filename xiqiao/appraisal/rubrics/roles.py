@@ -33,7 +33,10 @@ def role_of(line: DraftLine) -> str:
 
 
 def with_role(line: DraftLine, role: str) -> DraftLine:
-    """Return the line in this role, with its words and full points."""
+    """Return the line changed to a role of `role_labels`, such as 评委打分 or 加分.
+
+    Its texts and full points stay. Its kind, scale and gathering are reset as the role requires.
+    """
     if role == role_of(line):
         return line
     scale = Scale(line.scale.most, limits=frozenset())

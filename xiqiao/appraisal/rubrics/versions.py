@@ -146,7 +146,10 @@ def scaled_to_full_weight(lines: Sequence[DraftLine]) -> list[DraftLine]:
 
 
 def scaled_around_office(lines: Sequence[DraftLine]) -> list[DraftLine]:
-    """Scale the other lines to what the office's lines leave of 100: 实地 70% beside 日常 30%."""
+    """Scale weights to a total of 100 without changing the lines that the office enters.
+
+    If those weigh 30, the other lines are scaled to 70. If they weigh 100 or more, no line is scaled.
+    """
     lines = [line.unscaled for line in lines]
     rest = FULL_WEIGHT - office_weight_of(lines)
     if rest <= 0:
@@ -173,7 +176,7 @@ def _scaled_to(lines: Sequence[DraftLine], target: Decimal) -> list[DraftLine]:
 
 
 def scaled_like(lines: Sequence[DraftLine], old_lines: Sequence[DraftLine]) -> list[DraftLine]:
-    """Scale corrected lines anew, in the way in which they were scaled before: around the office's lines, or to 100."""
+    """Scale corrected lines as `old_lines` were scaled: not at all, all to 100, or all except the office's lines."""
     if not any(line.scaling for line in old_lines):
         return list(lines)
     was_around_office = any(line.gathering is Gathering.OFFICE and not line.scaling for line in old_lines)
