@@ -1,4 +1,4 @@
-"""Fill one Word template in a separate process: `python -I filler.py`, with JSON on stdin and stdout.
+"""Fill one Word template in a separate process: `python -P filler.py`, with JSON on stdin and stdout.
 
 A template is untrusted code. It may use only the listed fields, loops over lists, and conditions. The process has
 limits of time and memory, and does not import the application.

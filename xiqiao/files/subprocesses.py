@@ -1,15 +1,37 @@
 """Subprocesses that read or write people's files."""
 
+import json
+import logging
+import re
 import subprocess
+import sys
 from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+from xiqiao.core.exceptions import RuleBroken
+
+_log = logging.getLogger(__name__)
+#: Last line of the traceback of a script that could not import a library.
+_IMPORT_ERROR = re.compile(rb"^(?:ModuleNotFound|Import)Error: .*", re.MULTILINE)
+
+
+def run_script(script: Path, *arguments: str, timeout: float, message: bytes | None = None) -> Any:
+    """Run one of our own scripts with the server's packages, and return the JSON that it prints.
+
+    Raises TimeoutExpired, ValueError if it ends without an answer, and RuleBroken if a library is missing.
+    """
+    # Both flags keep the script's folder out of the path. -I also hides PYTHONPATH and `pip install --user`.
+    flag = "-I" if sys.flags.isolated else "-P"
+    return json.loads(output_of([sys.executable, flag, str(script), *arguments], timeout, message))
 
 
 def output_of(command: Sequence[str], timeout: float, message: bytes | None = None) -> bytes:
-    """Run one of our own scripts, with `message` as its input. Raises TimeoutExpired.
+    """Run a command with `message` as its input. Raises TimeoutExpired, and RuleBroken if a library is missing.
 
     It gets a process group of its own, since Ctrl-C reaches every process in the group of the terminal.
     """
-    return subprocess.run(  # noqa: S603  # no part of the command comes from a user
+    process = subprocess.run(  # noqa: S603  # no part of the command comes from a user
         command,
         input=message,
         capture_output=True,
@@ -17,4 +39,8 @@ def output_of(command: Sequence[str], timeout: float, message: bytes | None = No
         check=False,
         start_new_session=True,  # ignored on Windows, which has the following flag instead
         creationflags=getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),
-    ).stdout
+    )
+    if process.returncode and (error := _IMPORT_ERROR.search(process.stderr)):
+        _log.error("A subprocess lacks a library. %s", error[0].decode(errors="replace"))
+        raise RuleBroken("服务器缺少处理这种文件的程序，不是文件的问题。请告诉系统管理员。")
+    return process.stdout

@@ -5,7 +5,6 @@ import io
 import json
 import re
 import subprocess
-import sys
 import zipfile
 from pathlib import Path
 from typing import Any
@@ -13,7 +12,7 @@ from xml.parsers import expat
 
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.settings import DOCX
-from xiqiao.files.subprocesses import output_of
+from xiqiao.files.subprocesses import run_script
 from xiqiao.files.uploads import office_type, refuse_bomb, refuse_size, sniff
 
 #: Most bytes of the uploaded file.
@@ -174,5 +173,4 @@ def fill(template: bytes, fields: Fields, values: dict[str, Any], mark: str = ""
 
 def run_filler(request: dict[str, Any]) -> Any:
     """Run the filler as a process of its own, with limits of time and memory, and return its answer."""
-    command = [sys.executable, "-I", str(FILLER)]
-    return json.loads(output_of(command, FILLER_TIMEOUT_SECONDS, json.dumps(request).encode()))
+    return run_script(FILLER, timeout=FILLER_TIMEOUT_SECONDS, message=json.dumps(request).encode())
