@@ -23,6 +23,9 @@ FIRST_PAGE_CHARACTERS = 3_000
 PAGE_MOST = 1_000_000
 #: Bytes of XML that are read to find the first page of an office document.
 FIRST_PAGE_XML = 400_000
+#: Page headers of a Word file. A section has up to three, so those of the first sections are read.
+_HEADER_PART = re.compile(r"word/header[0-9]*\.xml")
+_MOST_HEADERS = 12
 
 
 def secrecy_warning(name: str, content: bytes, mime: str) -> str | None:
@@ -31,7 +34,7 @@ def secrecy_warning(name: str, content: bytes, mime: str) -> str | None:
 
 
 def first_page(content: bytes, mime: str) -> str:
-    """Return the beginning of the text of a document; "" if it cannot be read."""
+    """Return the beginning of the text of a document, after the page headers of a Word file; "" if it cannot be read."""
     try:
         if mime == "application/pdf":
             from pypdf import PdfReader  # here, since it would slow down each start
@@ -44,9 +47,15 @@ def first_page(content: bytes, mime: str) -> str:
         member = main_part(content) if mime == DOCX else members.get(mime)
         if member is None:
             return ""
-        with zipfile.ZipFile(io.BytesIO(content)) as archive, archive.open(member) as part:
-            xml = part.read(FIRST_PAGE_XML).decode(errors="ignore")
-        xml_in_lines = re.sub("</w:p>|</a:p>|</si>", "\n", xml)  # a line for each paragraph or cell
-        return re.sub(r"<[^<>]*>", "", xml_in_lines)[:FIRST_PAGE_CHARACTERS]
+        with zipfile.ZipFile(io.BytesIO(content)) as archive:
+            headers = [name for name in archive.namelist() if _HEADER_PART.fullmatch(name)][:_MOST_HEADERS]
+            return "\n".join(_part_text(archive, name) for name in (*headers, member))
     except Exception:  # the text is only for a warning, so a file whose text cannot be read is accepted
         return ""
+
+
+def _part_text(archive: zipfile.ZipFile, name: str) -> str:
+    with archive.open(name) as part:
+        xml = part.read(FIRST_PAGE_XML).decode(errors="ignore")
+    xml_in_lines = re.sub("</w:p>|</a:p>|</si>", "\n", xml)  # a line for each paragraph or cell
+    return re.sub(r"<[^<>]*>", "", xml_in_lines)[:FIRST_PAGE_CHARACTERS]
