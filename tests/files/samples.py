@@ -24,6 +24,14 @@ def transparent_picture(image_format, mode):
     return target.getvalue()
 
 
+def scanned_pdf(page_count):
+    """Return a PDF with an image on each page. Each is redder than the one before."""
+    first, *others = (Image.new("RGB", (60, 80), (8 * number, 200, 200)) for number in range(page_count))
+    target = io.BytesIO()
+    first.save(target, "PDF", save_all=True, append_images=others)
+    return target.getvalue()
+
+
 def pdf(drawing=""):
     """Return a PDF with one page. `drawing`: its operators."""
     from pypdf import PdfWriter
