@@ -48,11 +48,8 @@ def _render(content: bytes) -> list[bytes]:
 
 def is_wide_picture(file: File) -> bool:
     """Return whether a stored picture may show a double page. Only its header is read."""
-    try:
-        with Image.open(path_of(file.digest)) as image:
-            return image.width > image.height
-    except OSError:  # lost or damaged on the disk
-        return False
+    with Image.open(path_of(file.digest)) as image:
+        return image.width > image.height
 
 
 def half_pages(name: str, content: bytes) -> Pages:

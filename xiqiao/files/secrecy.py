@@ -34,7 +34,7 @@ def secrecy_warning(name: str, content: bytes, mime: str) -> str | None:
 
 
 def first_page(content: bytes, mime: str) -> str:
-    """Return the beginning of the text of a document, after the page headers of a Word file; "" if it cannot be read."""
+    """Return the beginning of a document's text, with the page headers of a Word file; "" if it cannot be read."""
     try:
         if mime == "application/pdf":
             from pypdf import PdfReader  # here, since it would slow down each start
