@@ -12,7 +12,7 @@ from typing import Any
 from xiqiao.core.exceptions import RuleBroken
 
 _log = logging.getLogger(__name__)
-#: Last line of the traceback of a script that could not import a library.
+#: Last line of the traceback of a script that could not import a library. Python then exits with 1.
 _IMPORT_ERROR = re.compile(rb"^(?:ModuleNotFound|Import)Error: .*", re.MULTILINE)
 
 
@@ -40,7 +40,7 @@ def output_of(command: Sequence[str], timeout: float, message: bytes | None = No
         start_new_session=True,  # ignored on Windows, which has the following flag instead
         creationflags=getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),
     )
-    if process.returncode and (error := _IMPORT_ERROR.search(process.stderr)):
+    if process.returncode == 1 and (error := _IMPORT_ERROR.search(process.stderr)):
         _log.error("A subprocess lacks a library. %s", error[0].decode(errors="replace"))
         raise RuleBroken("服务器缺少处理这种文件的程序，不是文件的问题。请告诉系统管理员。")
     return process.stdout
