@@ -2,10 +2,12 @@
 
 from datetime import date
 
+from sqlalchemy import ColumnElement, and_, or_
+
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.matters.models import ACCEPT, HAND, NOTHING, NOTICE, Matter, Step
-from xiqiao.matters.steps import is_milestone, steps_now, steps_of_track, steps_to_do, taken_back_name
+from xiqiao.matters.steps import EVENTS, is_milestone, steps_now, steps_of_track, steps_to_do, taken_back_name
 from xiqiao.matters.workflow.vote_records import refuse_after_invalid_vote
 from xiqiao.meetings.settings import OLDEST_MEETING
 
@@ -31,6 +33,13 @@ def raised_on(matter: Matter) -> date:
     """Return the day on which the matter began, or the day of its earliest step if that is earlier."""
     days = map(ordering_day, steps_of_track(matter.steps))
     return min([matter.begun_on, *filter(None, days)])
+
+
+def is_raised_by(last_day: date) -> ColumnElement[bool]:
+    """Return the SQL condition that `raised_on` is not after that day. A test checks that the two agree."""
+    has_day = and_(Step.entry.not_in([NOTHING, *sorted(EVENTS)]), ~Step.is_skipped)
+    is_early = or_(Step.done_on <= last_day, and_(Step.entry == NOTICE, Step.since <= last_day))
+    return or_(Matter.begun_on <= last_day, Matter.steps.any(and_(has_day, is_early)))
 
 
 def neighbours(matter: Matter, step: Step) -> tuple[Step | None, Step | None]:
