@@ -6,13 +6,14 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
+from tests.appraisal.results.helpers import concluded
 from tests.appraisal.rounds.helpers import add_past_star, office, place_of, refused, scoring
 from tests.imports.books import book
 from tests.imports.staged import reasons, staged_rows, taken_in
 from tests.support.batches import actions, confirmed, rolled_back
 from xiqiao.appraisal.models import PastStar
 from xiqiao.appraisal.rounds.actions import stop_round
-from xiqiao.appraisal.stars.lists import past_stars_in
+from xiqiao.appraisal.stars.lists import past_stars_in, station_stars
 from xiqiao.appraisal.stars.queries import past_stars_of
 from xiqiao.appraisal.stations.import_cells import read_star
 from xiqiao.core.clock import today
@@ -154,3 +155,53 @@ def test_star_list_may_have_one_column_per_year(take_stars):
 def test_unrated_station_is_refused_without_the_advice_to_enter_it_as_failed():
     with pytest.raises(ValueError, match="原来的星级不变"):
         read_star("未评定（评委不足）")
+
+
+def warnings_of(batch):
+    rows = db.session.scalars(select(StagedRow).filter_by(batch_id=batch.id, action=None))
+    return [finding.sentence for row in rows for finding in row.row_findings if "不再有星级" in finding.sentence]
+
+
+def test_no_star_in_a_years_column_is_stored_and_named_but_not_taking_part_is_skipped(take_stars):
+    by_year = [["站点名称", "2024年", "2025年"]]
+    for cell in ("未参评", "/", "—", "暂无", None):
+        batch = take_stars(["东一服务站", "四星", cell], ["西一服务站", "三星", "三星"], above=by_year)
+        assert (actions(batch), warnings_of(batch)) == ([Action.NEW] * 3, []), cell
+    batch = take_stars(["东一服务站", "四星", "无"], ["西一服务站", "无", "三星"], above=by_year)
+    (warning,) = warnings_of(batch)
+    assert warning.startswith("东一服务站的星级还在有效期内")
+    assert "请改填“未参评”" in warning
+    confirmed(batch)
+    assert [(past.year, past.star) for past in past_stars_of(place_of("东一").id)] == [(2025, 0), (2024, 4)]
+    assert sorted(station_stars(today()))[-2:] == [0, 3]
+
+
+@pytest.mark.parametrize(
+    ("stored", "is_named"),
+    [
+        ({2024: 4}, True),
+        ({2025: 4}, True),
+        ({}, False),
+        ({2015: 4}, False),
+        ({2023: 4, 2024: 0}, False),
+        ({2024: 4, 2025: 0}, False),
+        ({2024: 4, 2026: 3}, False),
+    ],
+)
+def test_no_star_for_2025_is_named_only_if_it_ends_a_valid_star(take_stars, stored, is_named):
+    for year, star in stored.items():
+        add_past_star("东一", year, star)
+    assert bool(warnings_of(take_stars(["东一服务站", None, "无", None]))) == is_named
+
+
+def test_no_star_is_not_named_where_a_round_gives_the_star(context, take_stars):
+    concluded()
+    add_past_star("东一", 2024, 4)
+    batch = take_stars(["东一服务站", None, "无", None])
+    assert (actions(batch), warnings_of(batch)) == ([Action.NEW], [])
+
+
+def test_station_that_did_not_take_part_keeps_its_star_in_a_list_of_one_year(take_stars):
+    add_past_star("东一", 2024, 4)
+    batch = take_stars(["东一服务站", None, "未参评", None], WEST)
+    assert (actions(batch), warnings_of(batch)) == ([Action.NEW], [])
