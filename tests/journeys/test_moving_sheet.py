@@ -111,8 +111,11 @@ def test_quick_double_tap_still_moves_the_sheet_and_an_ignored_tap_is_noted(walk
     thumb.tap(button, pause=400)
     assert thumb.position() > position
     state = thumb.cards.nth(4).locator("[data-state]")
+    next_box = thumb.cards.nth(5).bounding_box()
     thumb.tap(buttons(thumb.cards.nth(4)).first, pause=100)
-    assert (thumb.marked(), state.inner_text()) == (1, "点得太快，没有记上")
+    note = "点得太快，没有记上。刚才给“4 公开栏”记的是“不扣”。"
+    assert (thumb.marked(), state.inner_text()) == (1, note)
+    assert thumb.cards.nth(5).bounding_box() == next_box, "the note moves no card"
     thumb.page.clock.run_for(2000)
     assert state.inner_text() == ""
 
