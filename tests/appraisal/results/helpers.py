@@ -160,6 +160,11 @@ def summary_of(reader):
     return load_workbook(io.BytesIO(reader.client.get("/rounds/1/results/summary.xlsx").data))["汇总"]
 
 
+def summary_rows(reader):
+    """Return the header and the stations' rows of that sheet, without its footer."""
+    return [row for row in summary_of(reader).values if row[1] is not None]
+
+
 def recomputed(round_id: int = 1) -> None:
     recompute(loaded(round_id), "重新计算", **office())
 

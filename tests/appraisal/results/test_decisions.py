@@ -16,7 +16,7 @@ from tests.appraisal.results.helpers import (
     recomputed,
     sheet_of,
     signed,
-    summary_of,
+    summary_rows,
     survey_corrected,
     text_of,
     upheld,
@@ -48,7 +48,7 @@ def test_a_veto_voids_the_decided_star(in_db, visitor):
     lin.fill_in(f"{path}?kind=veto", path, station_id="1", reason="安全事故")
     assert 'class="star-now">97.50 分' in lin.open("/stations/1/star").html
     assert "东一服务站 — 樵东村 97.50" in lin.open("/rounds/1/results").words, "it has no place"
-    _, *rows = summary_of(lin).values
+    _, *rows = summary_rows(lin)
     assert {row[0][:2]: row[9] for row in rows} == {"东一": "还没有确定", "东二": "四星", "西一": "三星"}
     action = "/rounds/1/review/stars/1"
     assert "一票否决，本年不评星级" in lin.fill_in(action, star="5", reason="同意", status=422)

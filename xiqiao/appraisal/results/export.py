@@ -25,6 +25,8 @@ from xiqiao.imports.exports.workbooks import Formula, Sheet, Value, write_workbo
 LedgerLines = Mapping[str, Sequence[Mapping[str, Any]]]
 SUMMARY_HEADS = ("站点", "评委数", "去掉后平均", "加分", "减分", "得分", "系统得分", "核对", "计算星级", "评定星级")
 MARKS_SHEET = "评分明细"
+#: The file stores no results of formulas, and Excel's Protected View does not compute them.
+_EDITING_NOTE = "得分、核对和评分明细的总分等是公式，点“启用编辑”以后才显示结果；系统得分和星级不受影响。"
 #: Layout of the sheet of marks. Station and judge fill the label columns, and the indicators follow.
 WEIGHT_ROW = 2
 MOST_ROW = 3
@@ -53,7 +55,8 @@ def summary_workbook(ledger: str, titles: Mapping[str, str], decided: Mapping[st
         cells = [*_summary_cells(result, lines, rules, row=row), decided.get(result["station"], "还没有确定")]
         rows.append([*cells, result["place"]] if is_ranked else cells)
     heads = (*SUMMARY_HEADS, "名次") if is_ranked else SUMMARY_HEADS
-    return write_workbook([Sheet("汇总", heads, rows, frozen_columns=1), _marks_sheet(lines, titles)])
+    summary = Sheet("汇总", heads, rows, footer=[_EDITING_NOTE], frozen_columns=1)
+    return write_workbook([summary, _marks_sheet(lines, titles)])
 
 
 def _summary_cells(result: Mapping[str, Any], lines: LedgerLines, rules: RoundRules, *, row: int) -> list[Value]:
