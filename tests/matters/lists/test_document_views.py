@@ -1,6 +1,9 @@
 """Pages for the members of a village: notices of decisions, projects, what was done this month."""
 
 import io
+import re
+from datetime import date
+from functools import partial
 from types import SimpleNamespace
 
 from openpyxl import load_workbook
@@ -10,12 +13,15 @@ from tests.matters.telling import LAMP, accepted, begun, done, dropped, plan, pl
 from tests.support.cast import account, member, unit
 from tests.support.days import ago
 from tests.support.helpers import cases
+from tests.support.visitor import links_on
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
+from xiqiao.core.paging import paginate
 from xiqiao.core.papers.blocks import text_of
 from xiqiao.matters.handling.papers import finished_paper, form_papers, notice_paper, plan_text, publisher
+from xiqiao.matters.lists import views
 from xiqiao.matters.models import MatterState, Track
 from xiqiao.matters.queries import public_decisions
 
@@ -150,3 +156,20 @@ def test_printed_decision_form_names_each_kind_of_meeting(context):
 
 def test_publisher_name_for_the_town_is_the_full_name_of_its_party_committee(context):
     assert publisher(unit("西樵镇")) == "中共西樵镇委员会"
+
+
+def test_link_of_a_months_closed_matters_keeps_the_month_on_each_page_and_in_the_download(visitor, in_db, monkeypatch):
+    with in_db:
+        for month, number in ((9, 30), (10, 1), (10, 31), (11, 1)):
+            rated(done(accepted(reported(), title=f"路灯{month}-{number}"))).ended_on = date(2026, month, number)
+    monkeypatch.setattr(views, "paginate", partial(paginate, size=1))
+    chen = visitor("chen")
+    (address,) = links_on(chen.open("/town/2026/10"), "/matters?")
+    first_page = chen.open(address)
+    (next_address,) = (link for link in links_on(first_page, "/matters?") if "number=2" in link)
+    pages = first_page, chen.open(next_address)
+    assert [re.findall(r"路灯[\d-]+", page.words) for page in pages] == [["路灯10-31"], ["路灯10-1"]]
+    (download,) = links_on(first_page, "/matters/list.xlsx")
+    sheet = load_workbook(io.BytesIO(chen.client.get(download).data)).active
+    assert re.findall(r"路灯[\d-]+", str(list(sheet.values))) == ["路灯10-31", "路灯10-1"]
+    assert 'value="上个月某天"' in chen.open("/matters?state=done&since=上个月某天")
