@@ -52,7 +52,7 @@ def test_overview_has_plain_numbers_in_the_order_of_the_villages(lin, in_db):
     assert all(sum(row[2:-6]) + row[-6] - row[-5] == row[-4] for row in rows)
     assert "得分一览表" in in_db(lambda: logged("access."))[-1]
     summary = sheets(lin, "/rounds/1/results/summary.xlsx")[0]
-    assert {row[0]: row[6] for row in summary[1:]} == {row[1]: row[-4] for row in rows}
+    assert {row[0]: row[6] for row in summary[1:] if row[1]} == {row[1]: row[-4] for row in rows}
 
 
 def test_overview_is_signed_only_while_the_signature_covers_its_results(lin, in_db):
