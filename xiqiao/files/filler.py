@@ -18,6 +18,7 @@ from typing import Any
 from docx import Document
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
+from docx.parts.story import StoryPart
 from docxtpl import DocxTemplate
 from jinja2 import StrictUndefined, TemplateError, TemplateSyntaxError, nodes
 from jinja2.exceptions import SecurityError
@@ -213,6 +214,9 @@ def _printable(value: Any) -> Any:
 def _finish(content: io.BytesIO, mark: str) -> bytes:
     """Add the mark of a draft. Cells that an empty loop left without a paragraph get one, as Word requires."""
     document = Document(content)
+    for part in document.part.package.iter_parts():
+        if isinstance(part, StoryPart):  # the body, a header or a footer
+            _replace_empty_tables(part.element)
     for cell in document.element.body.iter(qn("w:tc")):
         if len(cell) == 0 or cell[-1].tag != qn("w:p"):
             cell.append(OxmlElement("w:p"))
@@ -224,6 +228,13 @@ def _finish(content: io.BytesIO, mark: str) -> bytes:
     file = io.BytesIO()
     document.save(file)
     return file.getvalue()
+
+
+def _replace_empty_tables(story: Any) -> None:
+    """Put an empty paragraph in place of each table that a loop left without cells, which Word calls damaged."""
+    for table in list(story.iter(qn("w:tbl"))):
+        if next(table.iter(qn("w:tc")), None) is None:
+            table.getparent().replace(table, OxmlElement("w:p"))
 
 
 def _location_text(error: TemplateSyntaxError) -> str:
