@@ -42,6 +42,7 @@ def test_preview_names_the_successor_and_sends_the_rows_to_it(lagging_roster, in
 
 def test_merged_branch_can_be_founded_again(lagging_roster, in_db):
     lin, path = lagging_roster
+    assert "不能按“东一”设立" in answered_page(lin, path, parent_0="东一")
     assert "已经并入" not in answered_page(lin, path)
     answered_page(lin, path)
     confirmed_page(lin, path)
