@@ -22,6 +22,9 @@ class DecisionQuery(QueryForm):
     """Query arguments by which a link from the minutes fills in a form with the decision of the meeting."""
 
     name = StringField("", [Length(max=400)], default="")
+    #: Officers whom a branch without a committee has elected directly.
+    secretary = StringField("", [Length(max=400)], default="")
+    deputy_secretary = StringField("", [Length(max=400)], default="")
     member = IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
     kind = enum_field("", PostKind, SelectField)
     on = DayField("", [Optional()])

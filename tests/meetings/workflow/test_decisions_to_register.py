@@ -94,9 +94,8 @@ def test_branch_without_a_committee_gets_its_new_secretary_and_a_new_term(visito
     wen = Clerk(visitor("wen"), "/").press(WAITING)
     assert "登记任职" not in wen.page, "it would be refused"
     register(wen.press("卢秀娟当选"))
-    register(wen.open("/meetings/1").press("卢秀娟当选"))
     with in_db:
         posts = [(post.member.name, post.kind.label) for post in posts_held(unit_id, today())]
-        assert posts == [("卢秀娟", "书记"), ("卢秀娟", "委员")]
+        assert posts == [("卢秀娟", "书记")]
         assert latest_term(unit_id).began_on == date(2026, 12, 26)
     assert ("卢秀娟当选：" in wen.open("/meetings/1").page, WAITING in wen.open("/").page) == (False, False)
