@@ -32,7 +32,10 @@ def column_values(records: Sequence[Model]) -> list[dict[str, Any]]:
 
 
 def changed_values(records: Sequence[Model]) -> list[dict[str, Any]]:
-    """Return detached records of one model as rows for `update_rows`, with each column that any of them changed."""
+    """Return detached records of one model as dicts for `update_rows`.
+
+    Each dict has the record's id as "row_id", and its value in every column that changed in any of the records.
+    """
     keys = set[str]()
     for record in records:
         state = inspect(record)

@@ -1,4 +1,4 @@
-"""Obstacles to the roll-back of a batch: sentences that can lead to the record which stands in the way."""
+"""Messages about records that prevent the roll-back of an import, with links to those records."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -15,7 +15,10 @@ from xiqiao.core.storage.foreign_keys import keys_to, rows_referring
 
 
 class Obstacle(str):
-    """Sentence about a record, with its table and id. It is a string, so that importers can mix it with plain ones."""
+    """Message about a record that prevents a roll-back, with the record's table and id.
+
+    It is a string, so that importers can mix it with plain messages.
+    """
 
     table_name: str
     record_id: int
@@ -51,7 +54,10 @@ def register_record_pages(pages: Mapping[str, RecordPage]) -> None:
 
 
 def obstacle_link(obstacle: str) -> tuple[str, str] | None:
-    """Return title and address of the obstacle's record; None if it has no page that the current person may open."""
+    """Return the title and URL of the record that a roll-back message is about.
+
+    Return None for a plain string, and for a record without a page that the current user may open.
+    """
     if not isinstance(obstacle, Obstacle) or obstacle.table_name not in _pages:
         return None
     try:
@@ -63,7 +69,10 @@ def obstacle_link(obstacle: str) -> tuple[str, str] | None:
 
 @contextmanager
 def refusing_rows_in_use() -> Iterator[None]:
-    """Raise RecordsInUse before a DELETE that a foreign key would forbid, since the database does not say for whom."""
+    """Check each DELETE in this block, and raise RecordsInUse if foreign keys still refer to its rows.
+
+    The database would refuse too, but without naming the referring records.
+    """
     connection = db.session.connection()
     event.listen(connection, "before_execute", _refuse_delete)
     try:
@@ -87,7 +96,7 @@ def _refuse_delete(connection: Connection, statement: Any, multiparams: Any, par
 
 
 def _uses(key: ForeignKey, rows: Sequence[Mapping[str, Any]]) -> Iterable[Obstacle]:
-    """Yield an obstacle for each row that refers to one of these rows, unless it is deleted with them."""
+    """Yield a message for each row that refers to one of `rows` through `key`, unless it is among `rows` itself."""
     rows_by_id = {row[key.column.name]: row for row in rows}
     for dependant in rows_referring(key, rows):
         if key.parent.table is key.column.table and dependant[key.column.name] in rows_by_id:
@@ -101,7 +110,10 @@ def _uses(key: ForeignKey, rows: Sequence[Mapping[str, Any]]) -> Iterable[Obstac
 
 
 def _owner(key: ForeignKey, row: Mapping[str, Any]) -> tuple[str, int] | None:
-    """Return table and id of the record on whose page a dependent row is seen: a stop is seen on that of its route."""
+    """Return the table and id of the record whose page shows this row; None if there is no such page.
+
+    That is the row itself if its table has a page, or else a record that it refers to, such as the route of a stop.
+    """
     table = key.parent.table
     if table.name in _pages:
         return table.name, row["id"]

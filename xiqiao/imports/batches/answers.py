@@ -38,16 +38,17 @@ BATCHES_SEARCHED = 40
 
 
 def _imported_batches(kind: str) -> Sequence[Batch]:
-    """Return the latest imported lists of this kind, newest first."""
+    """Return the latest confirmed batches of this kind, newest first, except those limited to certain units."""
     query = select(Batch).where(Batch.kind == kind, Batch.state == BatchState.CONFIRMED, Batch.limited_to == "")
     return db.session.scalars(query.order_by(Batch.id.desc()).limit(BATCHES_SEARCHED)).all()
 
 
 def earlier_column_answers(kind: str, headers: Collection[str], taken_keys: Collection[str] = ()) -> dict[str, str]:
-    """Return the latest answer about each of these headers, from the imported lists of this kind.
+    """Return the meanings that users chose for these headers in earlier imports of this kind, as {header: column key}.
 
-    Answers about the layout, such as the header row or a column without a header, count only for a list with exactly
-    the same headers. For another list no column gets one of the `taken_keys`, or the key of a later answer.
+    The latest choice wins, and "" means that the column is not read. Answers about the layout, such as the header row
+    or a column without a header, are reused only from a list with exactly the same headers. Answers from other lists
+    are skipped if their key is in `taken_keys` or was already assigned.
     """
     answers: dict[str, str] = {}
     for batch in _imported_batches(kind):
@@ -63,7 +64,7 @@ def earlier_column_answers(kind: str, headers: Collection[str], taken_keys: Coll
 
 
 def _earlier_yes_no_answers(kind: str, rows: Sequence[Row]) -> dict[str, str]:
-    """Return the latest answers about the columns 是否… of these rows, from the imported lists of this kind."""
+    """Return, by question, the latest answers from earlier imports of this kind about the rows' yes/no columns."""
     questions = questions_about(rows)
     answers: dict[str, str] = {}
     for batch in reversed(_imported_batches(kind) if questions else []):
@@ -72,7 +73,7 @@ def _earlier_yes_no_answers(kind: str, rows: Sequence[Row]) -> dict[str, str]:
 
 
 def _earlier_unit_answers(rows: Sequence[Row]) -> dict[str, str]:
-    """Return the units that were chosen in earlier lists for unclear names. The latest answer counts.
+    """Map unclear unit names to the units that users chose for them in earlier lists. The latest answer counts.
 
     Names that occur nowhere in these rows are dropped, so that the preview does not list them.
     """
@@ -90,7 +91,11 @@ def _earlier_unit_answers(rows: Sequence[Row]) -> dict[str, str]:
 
 
 def read_sheets(batch: Batch, importer: Importer, sheets: Sequence[RawSheet]) -> Tables:
-    """Read the rows with the answers for this list. At first, reuse earlier answers about its headers."""
+    """Read the sheets into rows, using the answers that the user gave for this batch.
+
+    At the first reading, the meanings chosen for the same headers in earlier imports are reused, and copied to
+    `batch.answers`. A table without any rows gets a warning.
+    """
     answers = batch.given_answers
     default_year = batch.day.year if _is_yearly(importer) else None
     read = partial(
@@ -118,10 +123,11 @@ def read_sheets(batch: Batch, importer: Importer, sheets: Sequence[RawSheet]) ->
 
 
 def apply_answers(batch: Batch, importer: Importer, tables: Tables) -> None:
-    """Give each row the answers and the names of its list, settle answered findings, and set the list's year.
+    """Apply the user's answers to the rows in place: include or exclude rows, and set the year of a yearly list.
 
-    The titles of the sheets and the units chosen in earlier lists are kept in `batch.answers` too, because
-    confirming compares the rows again and needs the same input.
+    Each row also gets the answers, and the title, sheet name and file name of its list, for the importer. The titles
+    and the units chosen in earlier lists are kept in `batch.answers` too, because confirming compares the rows again
+    and needs the same input.
     """
     batch.answers = batch.answers | {"titles": tables.titles}
     for row in tables.rows:
@@ -159,10 +165,10 @@ def names_of_list(batch: Batch, sheet: str) -> tuple[str, ...]:
 
 
 def _settled_finding(finding: RowFinding, *, struck_answer: str, is_included: bool) -> RowFinding:
-    """Return the finding of an invalid row as the user has settled it; any other finding unchanged.
+    """Apply the user's decision to an error that keeps a row out; return any other finding unchanged.
 
-    It becomes a warning if the user included this row, or all rows that are struck out. A struck row that the user
-    chose not to read becomes `LEFT_OUT`, so that the question is not asked again.
+    The error becomes a warning if the user included this row, or all rows that are struck out. For a struck-out row
+    that the user chose not to read, its kind becomes `LEFT_OUT`, so that the question is not asked again.
     """
     is_struck = finding.kind == FindingKind.STRUCK
     if finding.kind in LEFT_OUT_SENTENCES and (is_included or (is_struck and struck_answer == ANSWER_READ)):
@@ -171,10 +177,10 @@ def _settled_finding(finding: RowFinding, *, struck_answer: str, is_included: bo
 
 
 def _apply_year(batch: Batch, importer: Importer, tables: Tables) -> None:
-    """Set the year of a yearly list from its titles, sheet names or file name.
+    """Set `batch.day` to the year in the list's titles, sheet names or file name, with a warning if that changes it.
 
-    If they name no year or several, the batch keeps the year of the upload. A sheet of another year then gives that
-    year to its rows if the list has a column for it, and is refused otherwise.
+    If they name no year or several, the batch keeps the year of the upload. Each sheet's year then fills the rows'
+    empty "year" values. If the importer has no such column, the rows of a sheet of another year get an error.
     """
     years = {row.sheet: next(filter(None, map(year_in, row.list_names)), None) for row in tables.rows}
     named_years = {year for year in years.values() if year}

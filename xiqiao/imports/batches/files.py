@@ -28,7 +28,7 @@ def sheets_path(batch_id: int) -> Path:
 
 
 def sweep_sheets() -> None:
-    """Delete the sheets of lists that nobody confirmed in time, and the notes below the tables of the others."""
+    """Delete stored sheets older than `KEPT_DAYS`, and remove the paragraphs below Word tables from newer batches."""
     for path in folder().glob("*.json"):
         if path.stat().st_mtime < time.time() - KEPT_DAYS * 24 * 3600:
             path.unlink(missing_ok=True)
@@ -57,7 +57,7 @@ def store_sheets(batch_id: int, sheets: Sequence[RawSheet]) -> None:
 
 
 def has_files(batch_id: int) -> bool:
-    """Return whether the list can be read again. Earlier releases kept only the rows of some lists."""
+    """Return whether the batch's upload or unpacked sheets are on disk. Old batches may have only their rows."""
     return sheets_path(batch_id).exists() or upload_path(batch_id).exists()
 
 

@@ -57,15 +57,16 @@ class AnswersForm(Form):
 
 
 def settled_answers(batch: Batch) -> dict[str, str]:
-    """Return the answers given for this list or an earlier one."""
+    """Return the answers by question that the user may reopen: this batch's, and units chosen in earlier lists."""
     answers = batch.earlier_units | batch.given_answers
     return {question: answer for question, answer in answers.items() if question != FIRST_DAY}
 
 
 def column_answers(form: Form, headings: Sequence[ColumnHeading]) -> dict[str, str]:
-    """Return the answers about columns and header rows. Unanswered questions are left out, and 不读 gives "".
+    """Return the posted choices as {header: column key}, plus the header row that was chosen for each sheet.
 
-    The upload of rubrics passes a plain form with `column_fields`, which has no fields for header rows.
+    Unanswered fields are left out, and 不读 gives "". The upload of rubrics passes a plain form with `column_fields`,
+    which has no fields for header rows.
     """
     answers = {heading.word: form[f"column_{number}"].data for number, heading in enumerate(headings)}
     if isinstance(form, AnswersForm):
@@ -74,7 +75,10 @@ def column_answers(form: Form, headings: Sequence[ColumnHeading]) -> dict[str, s
 
 
 def answers_form(batch: Batch) -> AnswersForm:
-    """Make the form for a batch, filled in with the present reading of the list."""
+    """Build the form that asks about a batch's columns, header rows, units, date and other open questions.
+
+    Its defaults show how the list is read now, and it has a checkbox to reopen each answered question.
+    """
     importer = importers()[batch.kind]
     answers = batch.answers_about("columns")
     fields = column_fields(batch.columns_read, importer.columns, answers)
@@ -150,7 +154,7 @@ def _unit_field(unclear_name: str, similar_units: Sequence[str]) -> Any:
 
 
 def _question_field(question: str, answers: Sequence[str], importer: Importer) -> Any:
-    """Make a field to choose an answer, or else a text field. A single proposed answer is its default."""
+    """Return a select field if there are several `answers`; else a text field, with a single answer as its default."""
     if len(answers) > 1:
         options = choices([("", "请选"), *((answer, answer) for answer in answers)])
         return SelectField(question, choices=options, default="")

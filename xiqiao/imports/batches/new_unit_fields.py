@@ -1,4 +1,4 @@
-"""Fields in which the user agrees to the units that a list brings along, or corrects them."""
+"""Form fields in which the user agrees to create the new units that a list names, or corrects them."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -29,7 +29,7 @@ _PREDECESSOR_CHOICES = (
 
 
 def _numbered(batch: Batch) -> Iterator[tuple[int, NewUnit]]:
-    """Yield the proposed units, each with the number of the question which unit its name means."""
+    """Yield (position in `batch.questions`, unit) for each new unit that still needs the user's agreement."""
     proposals = batch.proposed_units
     return ((number, proposals[question]) for number, question in enumerate(batch.questions) if question in proposals)
 
@@ -52,7 +52,10 @@ def new_unit_fields(batch: Batch) -> dict[str, Any]:
 
 
 def new_unit_answers(form: Form, batch: Batch) -> dict[str, str]:
-    """Return the answers about the proposed units. One is founded if its fields were posted and name no other unit."""
+    """Convert the posted fields about new units to answers by question: create, decline, rename, parent and kind.
+
+    A unit is created if its fields were posted, unless the user declined it or said that it is an existing unit.
+    """
     answers = {}
     for number, unit in _numbered(batch):
         parent = form[f"parent_{number}"]

@@ -16,7 +16,7 @@ NAMED = 5
 
 @dataclass(frozen=True)
 class NextStep:
-    """Step that a page of an import offers."""
+    """Link on an import's page that suggests what to do next."""
 
     title: str
     url: str
@@ -33,12 +33,12 @@ _finders_before: dict[str, list[FindSteps]] = {}
 
 
 def steps_after(*kinds: str) -> Callable[[FindSteps], FindSteps]:
-    """Register a function for the steps that may follow lists of these kinds."""
+    """Return a decorator that registers a function which suggests steps after an import of one of these kinds."""
     return partial(_register, _finders, kinds)
 
 
 def steps_before(*kinds: str) -> Callable[[FindSteps], FindSteps]:
-    """Register a function for the steps that may help where a list of these kinds is not imported yet."""
+    """Return a decorator that registers a function which suggests steps for a waiting or failed list of these kinds."""
     return partial(_register, _finders_before, kinds)
 
 
@@ -49,14 +49,17 @@ def _register(finders: dict[str, list[FindSteps]], kinds: Iterable[str], find: F
 
 
 def first_steps(batch: Batch) -> list[NextStep]:
-    """Return the steps to offer above a list that waits, or that could not be read."""
+    """Return the suggested steps for a batch that awaits confirmation or has failed; [] in any other state."""
     if batch.state not in (BatchState.READY, BatchState.FAILED):
         return []
     return [step for find in _finders_before.get(batch.kind, ()) for step in find(batch)]
 
 
 def next_steps(batch: Batch) -> list[NextStep]:
-    """Return the steps that follow this batch; if there are none, a link to the imported things."""
+    """Return suggestions for after an import: the lists that waited for its units, then the registered steps.
+
+    If there are none, return a link to the imported records, provided that they have a page.
+    """
     steps = [
         NextStep(f"接着导入{waiting_list.name}", url_for("imports.show", batch_id=waiting_list.id), action="继续")
         for waiting_list in waiting_lists(batch)[:NAMED]

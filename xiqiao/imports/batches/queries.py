@@ -22,7 +22,10 @@ def may_open_imports(person: Person) -> Verdict:
 
 
 def visible_batches(person: Person) -> Select[Batch]:
-    """Select the batches of the kinds that the person may import; for a branch only those limited to its units."""
+    """Return a query for the batches of the kinds that the person may import, newest first.
+
+    Somebody who may import only for certain units sees only the batches that are limited to those units.
+    """
     conditions: list[ColumnElement[bool]] = [false()]
     for importer in offered_importers().values():
         if verdict(importer.rule, person):
@@ -39,7 +42,10 @@ def _is_within(unit_ids: Collection[int] | None) -> ColumnElement[bool]:
 
 
 def latest_batches(person: Person, *, are_left_behind: bool) -> Sequence[Batch]:
-    """Return the latest visible batches: with `are_left_behind` the failed, discarded and replaced, else the rest."""
+    """Return the newest `BATCHES_SHOWN` batches that the person may see.
+
+    With `are_left_behind`, take only those that failed, were discarded or were replaced; without it, only the others.
+    """
     condition = is_left_behind() if are_left_behind else ~is_left_behind()
     return db.session.scalars(visible_batches(person).where(condition).limit(BATCHES_SHOWN)).all()
 
@@ -59,7 +65,10 @@ def is_left_behind() -> ColumnElement[bool]:
 
 
 def staged_rows(batch: Batch) -> Select[StagedRow]:
-    """Select the rows of the list in their order, followed by the records that only the register has."""
+    """Return a query for the batch's rows in order, followed by the stored records that the list does not have.
+
+    Messages about whole sheets, which are in the same table, are left out.
+    """
     rows = select(StagedRow).where(StagedRow.batch_id == batch.id, StagedRow.action.is_not(None))
     return rows.order_by(StagedRow.id)
 
@@ -71,7 +80,10 @@ def has_cell_text(key: str, text: ColumnElement[str] | None = None) -> ColumnEle
 
 
 def waiting_lists(batch: Batch) -> list[Batch]:
-    """Return the same user's open lists that named missing units, newest first; none unless `batch` has units."""
+    """For an import of units, return the same user's unconfirmed other batches that named unknown units.
+
+    They come newest first. For any other kind of batch, return [].
+    """
     if batch.kind != "units":
         return []
     is_open = Batch.state.in_((BatchState.READY, BatchState.READING))

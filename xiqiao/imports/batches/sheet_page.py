@@ -42,7 +42,10 @@ class SheetGrid(NamedTuple):
 
 
 def sheet_grids(form: AnswersForm, headings: Sequence[ColumnHeading]) -> list[SheetGrid]:
-    """Return a grid for each sheet whose columns are asked about, or that has no header yet."""
+    """Return the first rows of each sheet, with the form fields that choose the meanings of its columns.
+
+    Only sheets with a column in `headings` are included, or all non-empty sheets if `headings` is empty.
+    """
     grids = []
     for header_field, sheet in form.sheets.items():
         fields = {

@@ -50,7 +50,10 @@ def _give_up(batch_id: int) -> None:
 
 @job(READ_JOB, limit=LONGEST_READING, if_given_up=_give_up)
 def read_batch(batch_id: int) -> None:
-    """Read the workbook of a batch, in a job. If it cannot be read, the batch fails with a sentence."""
+    """Read a batch's file, compare its rows with the stored records, and store the preview. This is a background job.
+
+    If the file cannot be read, the batch is marked as failed, with a message. A batch that is not READING is skipped.
+    """
     batch = first_then_rollback(select(Batch).where(Batch.id == batch_id, Batch.state == BatchState.READING))
     if batch is None:  # it was discarded, or an earlier job has read it
         return
@@ -98,7 +101,7 @@ def _load_sheets(batch: Batch, importer: Importer) -> list[RawSheet]:
 
 
 def rows_as_staged(batch: Batch) -> list[Row]:
-    """Return the rows of the list as the last reading stored them."""
+    """Rebuild the batch's `Row` objects from the rows that its last reading stored, without reading the file."""
     return [
         Row(
             row.sheet,
@@ -116,7 +119,10 @@ def rows_as_staged(batch: Batch) -> list[Row]:
 
 
 def compare_rows(batch: Batch, rows: Sequence[Row], present_day: date) -> list[RowOutcome]:
-    """Compare the rows with the present register. Return the outcomes in the order of the rows."""
+    """Compare the rows with the stored records through the batch's importer, and return the outcomes in row order.
+
+    A row with an error gets an ERROR outcome. Records that the list does not have come last.
+    """
     for row in rows:
         row.unit_ids = batch.unit_ids
     outcomes = importers()[batch.kind].compare(rows, batch.day, present_day)
@@ -134,7 +140,7 @@ def compare_rows(batch: Batch, rows: Sequence[Row], present_day: date) -> list[R
 
 
 def _row_questions(row: Row) -> dict[str, list[str]]:
-    """Return the questions about a row, each with the answers that are offered."""
+    """Return a row's open questions with their possible answers, including those on years and struck-out text."""
     questions = {**row.asks}
     for finding in row.findings:
         questions |= QUESTIONS_BY_FINDING.get(finding.kind, {})
@@ -142,7 +148,10 @@ def _row_questions(row: Row) -> dict[str, list[str]]:
 
 
 def stage(batch: Batch, outcomes: Sequence[RowOutcome], tables: Tables) -> None:
-    """Store the rows and the open questions, replacing those of an earlier reading."""
+    """Store a batch's preview (rows, messages, questions, fingerprint), replacing an earlier one, and mark it READY.
+
+    Nothing is stored if the batch was discarded meanwhile.
+    """
     # A finding about a whole sheet is stored as a row without an action.
     sheet_outcomes = [
         RowOutcome(Action.ERROR, finding.cell_text, Row(finding.sheet, finding.row, values={}, findings=[finding]))
@@ -173,7 +182,7 @@ def stage(batch: Batch, outcomes: Sequence[RowOutcome], tables: Tables) -> None:
 
 
 def _open_questions(outcomes: Sequence[RowOutcome]) -> dict[str, list[str]]:
-    """Return the first questions about the rows, and all about new units, each with the answers that are offered."""
+    """Collect the rows' questions with their possible answers: about `MOST_QUESTIONS`, plus all about new units."""
     questions: dict[str, list[str]] = {}
     of_new_units: dict[str, list[str]] = {}
     for outcome in outcomes:
@@ -185,7 +194,10 @@ def _open_questions(outcomes: Sequence[RowOutcome]) -> dict[str, list[str]]:
 
 
 def _new_units(outcomes: Sequence[RowOutcome], questions: Collection[str]) -> list[list[Any]]:
-    """Return the units that are asked about, and the agreed ones with a row that may be written, each once."""
+    """Return the units that the import may create, as JSON lists without duplicates.
+
+    A unit is included if it is in `questions`, or if the user agreed to it and one of its rows may still be written.
+    """
     units: list[list[Any]] = []
     for outcome in outcomes:
         if outcome.row and (unit := outcome.row.new_unit):
@@ -196,7 +208,7 @@ def _new_units(outcomes: Sequence[RowOutcome], questions: Collection[str]) -> li
 
 
 def _store_reading(batch_id: int, rows: Sequence[dict[str, Any]], **values: Any) -> None:
-    """Write the result of the reading, unless the batch was discarded meanwhile."""
+    """Replace the batch's rows and set `values` on it, in a separate transaction. Do nothing unless it is READING."""
     open_batch = update(Batch).where(Batch.id == batch_id, Batch.state == BatchState.READING)
     with own_transaction(db.engine) as session:
         if session.scalar(open_batch.values(**values).returning(Batch.id)) is None:

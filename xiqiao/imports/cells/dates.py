@@ -1,4 +1,4 @@
-"""Readers for cells with a date. They work like those in `cells`; dates in plans are in `plan_dates`."""
+"""Readers for cells with a date. They work like those in `readers`; dates in plans are in `plan_dates`."""
 
 import re
 from datetime import date, timedelta
@@ -59,7 +59,11 @@ class Of1904(float):
 
 
 def partial_date(cell: Any) -> Value:
-    """Read a day, or a month if the day is not known, as ISO text."""
+    """Read a day or a month as ISO text: "1986年7月1日" gives "1986-07-01", and "85.7" gives "1985-07".
+
+    Excel's serial numbers and English dates are read too. An empty cell or a word such as 无 gives None. Raises
+    ValueError if the cell is unreadable or ambiguous.
+    """
     if isinstance(cell, int | float) and not isinstance(cell, bool):
         return _number_as_date(cell)
     if isinstance(cell, dict) and "was" in cell:  # `formats/unpacking` has corrected the day
@@ -82,13 +86,19 @@ def partial_date(cell: Any) -> Value:
 
 
 def date_or_year(cell: Any) -> Value:
-    """Read a day, a month, or a bare year."""
+    """Read a day, a month or a bare year as ISO text: "1986.7" gives "1986-07", "1986年" gives "1986".
+
+    An empty cell gives None, and an unreadable one raises ValueError.
+    """
     year = YEAR_ALONE.fullmatch(re.sub(r"\s", "", plain_signs(shown_text(cell))))
     return year[1] if year else partial_date(cell)
 
 
 def birth(cell: Any) -> Value:
-    """Read a day or month of birth. A bare year is dropped, because it does not tell namesakes apart."""
+    """Read a day or month of birth as ISO text: "1986年7月" gives "1986-07". An empty cell gives None.
+
+    A bare year raises LeftOut, which drops the cell with a warning, because a year does not tell namesakes apart.
+    """
     day = date_or_year(cell)
     if YEAR_ALONE.fullmatch(str(day)):
         raise LeftOut("只写了年份，月份请以后补上。")
@@ -96,7 +106,10 @@ def birth(cell: Any) -> Value:
 
 
 def first_day(cell: Any) -> Value:
-    """Read a date, or the start of a term of office. A bare year gives its January, and a bare 五年 None."""
+    """Read a date or the start of a term of office as ISO text: "2024.7-2027.7" gives "2024-07".
+
+    A bare year means its January: "2021" gives "2021-01". An empty cell or a duration such as "五年" gives None.
+    """
     text = re.sub(r"\s", "", plain_signs(shown_text(cell)))
     if TERM_LENGTH.fullmatch(text):
         return None
@@ -106,18 +119,21 @@ def first_day(cell: Any) -> Value:
 
 
 def _whole_year(figures: str) -> str:
-    """Return 2026 for 26, and 1985 for 85."""
+    """Expand a two-digit year: "26" gives "2026", and "85" gives "1985". A longer year is returned unchanged."""
     return figures if len(figures) > 2 else f"{20 if int(figures) < FIRST_YEAR_OF_1900S else 19}{figures}"
 
 
 def _with_whole_year(text: str) -> str:
-    """Return 1985.7 for 85.7."""
+    """Expand a two-digit year at the start of a date: "85.7" gives "1985.7". Other texts are returned unchanged."""
     short_year = SHORT_YEAR.match(text)
     return _whole_year(short_year[0]) + text[2:] if short_year else text
 
 
 def _number_as_date(cell: float) -> str | None:
-    """Read 19860701, or Excel's number of a day. A number with a point is a month."""
+    """Read a numeric cell as an ISO date: 19860701 and Excel's serial number 31594 both give "1986-07-01".
+
+    1986.7 gives the month "1986-07", and 0 gives None. A bare year or a number out of range raises UnreadableDate.
+    """
     if not cell:
         return None
     if cell != int(cell):
@@ -137,7 +153,10 @@ def _number_as_date(cell: float) -> str | None:
 
 
 def _number_as_month(cell: float) -> str:
-    """Read 1986.7. Excel drops the last zero of 1986.10."""
+    """Read a decimal number as an ISO month: 1986.7 gives "1986-07". Raises ValueError if it is no month.
+
+    1986.1 raises CellInDoubt, so that the user is asked: Excel drops the last zero of 1986.10.
+    """
     digits = _with_whole_year(repr(round(cell, 4)))
     match = YEAR_MONTH.fullmatch(digits)
     if match is None:
@@ -154,7 +173,10 @@ def _number_as_month(cell: float) -> str:
 
 
 def whole_date(cell: Any) -> Value:
-    """Read a day, not only a month."""
+    """Read a full date as ISO text: "2026年7月1日" gives "2026-07-01".
+
+    An empty cell gives None. A month without a day raises ValueError, as does an unreadable cell.
+    """
     day = partial_date(cell)
     if isinstance(day, str) and len(day) == len("2026-07"):
         raise ValueError("要写到哪一天，例如 2026-7-1。")

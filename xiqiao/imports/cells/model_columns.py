@@ -30,7 +30,7 @@ def column_of(model: Any, name: str, *, read: cells.Reader | None = None, **opti
 
 
 def _reader_of(column_type: Any, description: Description) -> cells.Reader:
-    """Return the reader for a type of database column."""
+    """Return the cell reader for an SQLAlchemy column type: enum, yes or no, date, integer, or else text."""
     if isinstance(column_type, Enum):
         members: Any = column_type.enum_class  # every enum column of this project is Labelled
         return cells.choice({member.label: member.value for member in members})
@@ -44,7 +44,7 @@ def _reader_of(column_type: Any, description: Description) -> cells.Reader:
 
 
 def _number(cell: Any, description: Description) -> cells.Value:
-    """Read a number from 60, 60人, 约60人, 60人左右 or 60.0."""
+    """Read an integer: "约60人" gives 60, and an empty cell None. Raises ValueError outside the described limits."""
     text = re.sub(r"^约|(左右|\.0)$", "", cells.text_of(cell))
     number = whole_number(text) if text else None
     if number is not None and not description.least <= number <= description.most:
@@ -53,7 +53,7 @@ def _number(cell: Any, description: Description) -> cells.Value:
 
 
 def values_of(record: Any, names: Iterable[str]) -> dict[str, Any]:
-    """Return attributes as JSON values, in the form that the readers of `column_of` produce."""
+    """Return the named attributes of a record as a dict of JSON values: enums by value, and dates as ISO text."""
     return {name: _as_json(getattr(record, name)) for name in names}
 
 
@@ -63,7 +63,7 @@ def _as_json(value: Any) -> Any:
 
 
 def attributes_of(model: Any, values: Mapping[str, Any]) -> dict[str, Any]:
-    """Convert JSON values back to the values of attributes."""
+    """Convert a dict of JSON values back to the types of the model's columns, restoring enums and dates."""
     return {name: _as_attribute(model.__table__.columns[name].type, value) for name, value in values.items()}
 
 

@@ -20,10 +20,10 @@ class ColumnLayout(NamedTuple):
 
 
 def fit_columns(headers: Sequence[int], texts: Sequence[int], *, widest: int, repeated: int) -> ColumnLayout:
-    """Narrow the columns until they fit on one page; if they cannot, spread them over several.
+    """Return column widths that fit on one printed page if possible, and the number of pages that they span.
 
-    `headers` and `texts` give the width of each column's header and of its widest value. The first `repeated` columns
-    are printed on every page.
+    `headers` and `texts` give the width of each column's header and of its widest value. No column gets wider than
+    `widest`. The first `repeated` columns are printed on every page.
     """
 
     def widths_at(header_limit: int, text_limit: int) -> list[int]:
@@ -43,7 +43,7 @@ def fit_columns(headers: Sequence[int], texts: Sequence[int], *, widest: int, re
 
 
 def _limits(widest: int) -> Iterator[tuple[int, int]]:
-    """Yield ever smaller limits for headers and texts. Headers wrap first, since they take only one row."""
+    """Yield ever smaller pairs of (header width, text width). Headers shrink first, since they take only one row."""
     yield from ((limit, widest) for limit in range(widest, _NARROW_HEADERS[0], -2))
     for header_limit in _NARROW_HEADERS:
         yield from ((header_limit, limit) for limit in range(max(widest, _EASY_TEXT), _EASY_TEXT - 1, -2))

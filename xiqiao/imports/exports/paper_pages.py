@@ -1,4 +1,4 @@
-"""Pages that offer papers for printing and download."""
+"""Pages that show generated documents for printing, with links to download them."""
 
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any

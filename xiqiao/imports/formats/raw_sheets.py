@@ -43,7 +43,7 @@ class RawSheet:
         return {number: cells for number, _, cells in self.rows}
 
     def samples(self, index: int, header_row: int) -> list[str]:
-        """Return the first two texts of a column below the header, by which people recognise it."""
+        """Return up to two shortened, non-empty texts from below the header, to show the user what a column holds."""
         cells = (row[index] for number, _, row in self.rows if number > header_row and index < len(row))
         texts = (text[:LONGEST_SAMPLE] for cell in cells if (text := shown_text(cell)))
         return list(islice(texts, 2))
@@ -67,10 +67,10 @@ class RawSheet:
     def carried_down(
         self, index: int, other_indexes: Collection[int], header_row: int
     ) -> Iterator[tuple[tuple[int, int], Any]]:
-        """Yield position and value of empty cells that were probably merged before the list was saved as text.
+        """Yield ((row number, index), value above) for a column's empty cells, if they were probably merged once.
 
-        This is assumed if many cells of the column are empty and no value occurs twice. Rows that are also empty in the
-        columns `other_indexes` are skipped.
+        Saving a list as text loses merged cells. They are assumed if many cells of the column are empty and no value
+        occurs twice. Rows that are also empty in the columns `other_indexes` are skipped.
         """
         cells_below = {
             number: cells[index] if index < len(cells) else None
@@ -94,7 +94,10 @@ class RawSheet:
 
 
 def without_dittos(sheet: RawSheet) -> RawSheet:
-    """Replace 同上 by the last value above it, even a header. Merged cells and headings may lie in between."""
+    """Return a copy of the sheet in which 同上 and ditto marks are replaced by the last value above them.
+
+    That value may even be a header, and merged cells and headings may lie in between.
+    """
     values_above = dict[int, Any]()
     rows = []
     for number, is_hidden, cells in sheet.rows:

@@ -28,7 +28,10 @@ def is_plain_text(content: bytes) -> bool:
 
 
 def text_sheet(content: bytes, name: str) -> RawSheet:
-    """Read a text file as one sheet. Raises RuleBroken with what to do."""
+    """Parse a .csv or other delimited text as one sheet named after the file, guessing encoding and separator.
+
+    Raises RuleBroken with advice if the file is too large, cannot be decoded, or has an unclosed quotation mark.
+    """
     if len(content) > LARGEST_TEXT:
         raise RuleBroken(f"文件超过 {LARGEST_TEXT_MEGABYTES} MB，请只保留表格再传。", "file")
     text = _decode(content)
@@ -59,7 +62,7 @@ def text_sheet(content: bytes, name: str) -> RawSheet:
 
 
 def _separator(text: str) -> str:
-    """Return the most frequent separator of the first row that has any.
+    """Return the most frequent separator in the first row that has any; a comma if no row has one.
 
     Later rows are ignored, because their texts contain commas, and some programs put a tab into each cell.
     """

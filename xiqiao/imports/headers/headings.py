@@ -72,9 +72,10 @@ def forbidden_word(text: str) -> str | None:
 def find_doubts(
     sheet: RawSheet, header: Header, headers: HeaderMatcher, *, known_keys: Collection[str]
 ) -> dict[int, Doubt]:
-    """Return, by index, questions about the unknown columns that may be needed for the import.
+    """Return, by column index, the questions to ask about unrecognised columns; {} if there are none.
 
-    `known_keys` are the columns whose value is already given by a title or heading.
+    A column is asked about if its header resembles an expected one, or if it may hold a required column that is
+    missing. `known_keys` are the columns whose value is already given by a title or heading.
     """
     plain_headers = {index: plain_header(header.text(index)) for index in header.levels.keys() - header.columns.keys()}
     unknown_indexes = [
@@ -108,7 +109,7 @@ def find_doubts(
 
 
 def heading_of(sheet: RawSheet, header: Header, index: int, *, doubts: Mapping[int, Doubt], key: str) -> ColumnHeading:
-    """Return the column at this index, which was read as `key`."""
+    """Describe the column at `index` for the user: its header, sample cells, its meaning `key`, and any question."""
     doubt = doubts.get(index, Doubt(""))
     return ColumnHeading(
         header.text(index),

@@ -20,7 +20,7 @@ class UnreadLayout(Enum):
 
 
 def unread_layout(sheet: RawSheet, header: Header | None, headers: HeaderMatcher) -> UnreadLayout | None:
-    """Return the layout of a sheet that cannot be read; None for any other sheet."""
+    """Return which unsupported layout a sheet has, such as lists side by side or cards; None if it has none."""
     columns = header.columns if header else {}
     if header and _is_side_by_side(header, headers):
         return UnreadLayout.SIDE_BY_SIDE
@@ -40,7 +40,7 @@ def unread_layout(sheet: RawSheet, header: Header | None, headers: HeaderMatcher
 
 
 def _is_side_by_side(header: Header, headers: HeaderMatcher) -> bool:
-    """Return whether several columns occur twice, among them a required one."""
+    """Return whether the header shows lists side by side: several columns are repeated, including a required one."""
     texts = {index: plain_header(levels[-1]) for index, levels in header.levels.items()}
     counts = Counter(texts.values())
     repeated = [

@@ -69,12 +69,15 @@ def _repeats_header(cells: Sequence[Any], header: Header, headers: HeaderMatcher
 
 
 def _is_private(text: str, headers: HeaderMatcher) -> bool:
-    """Return whether a header is private. A bare 地址 is so only for members: elsewhere it may be that of a place."""
+    """Return whether a header names ID numbers or home addresses.
+
+    A bare 地址 counts only in a list of members: elsewhere it may be the address of a place.
+    """
     return bool(forbidden_word(text)) or (headers.is_of_members and "地址" in plain_header(text))
 
 
 def _private_indexes(sheet: RawSheet, header: Header | None, headers: HeaderMatcher) -> set[int]:
-    """Return the columns that the header marks as private. Without a header, any of the first rows may name them."""
+    """Return the indexes of the columns of ID numbers and addresses. Without a header, any top row may name them."""
     indexes = {
         index
         for number, _, cells in sheet.rows[: HEADER_WITHIN + 1]

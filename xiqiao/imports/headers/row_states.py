@@ -34,7 +34,7 @@ VALID_STATE = re.compile(
     # Approved.
     r"|已?(审核|审批|审定)?(已|合格|予以)?通过(审核|审批)?|已(审核|审批|审定|上报|录入|归档))"
 )
-#: Members who are away or out of touch. They remain members; those who have come from elsewhere (流入) are none here.
+#: Words for members who are away or out of touch. They remain members, while visitors (流入) belong to another branch.
 AWAY = re.compile(r"流动|流出|外出|失联|失去联系")
 COME_IN = "流入"
 #: Values below an `ENDED` header that leave the row valid.
@@ -147,7 +147,11 @@ PROGRESS = re.compile(r"进度|进展|状态|完成情况")
 
 
 def is_invalid_state(header: str, word: str) -> bool:
-    """Return whether a word in a column of states makes the row invalid: any word does that is not known as valid."""
+    """Return whether `word` in the status column `header` keeps its row from being imported.
+
+    Every word does unless it is known to be harmless. Below 状态, "已转出" gives True, and "正常" and "外出" give
+    False. Below 是否转出, "否" gives False.
+    """
     is_of_absence = AWAY.search(header) or AWAY.search(word)
     if is_of_absence and not ENDED.search(header) and COME_IN not in header + word and not HAS_LEFT.search(word):
         return False
@@ -155,10 +159,11 @@ def is_invalid_state(header: str, word: str) -> bool:
 
 
 def find_end_words(cells: Sequence[Any], *, of_people: bool, of_members: bool) -> Iterator[tuple[int, str]]:
-    """Yield the index and the matching text of each cell that makes the row invalid, whatever its header.
+    """Yield (index, matching text) for each cell that says that a person has left or that an item is cancelled.
 
-    In a list of people a part of the cell is enough. Elsewhere the whole cell has to match, because 慰问已故老党员家属
-    is a valid event. A list of people that is not `of_members` has office holders, so leaving the office counts too.
+    In a list of people, part of a cell is enough: ["王明", "退休，已转出"] yields (1, "已转出"). Elsewhere the whole
+    cell has to match, because 慰问已故老党员家属 is a valid event. A list of people that is not `of_members` has office
+    holders, so leaving the office counts too.
     """
     texts = [*map(_without_spaces, cells)]
     if not of_people:

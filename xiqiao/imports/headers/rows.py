@@ -29,7 +29,10 @@ def header_question(sheet: str) -> str:
 
 
 def find_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
-    """Return the header that the user chose, else the rows that name most columns; None if there is no table."""
+    """Return the sheet's header: the row that the user chose, or else the top rows that match most expected columns.
+
+    Return None if no header is found.
+    """
     if answer := headers.answers.get(spaceless(header_question(sheet.name))):
         return _chosen_header(sheet, headers, answer)
     header = _best_header(sheet, headers)
@@ -64,7 +67,7 @@ def _chosen_header(sheet: RawSheet, headers: HeaderMatcher, answer: str) -> Head
 
 
 def _best_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
-    """Return the rows at the top of the sheet that name most columns; None if they name too few."""
+    """Return the one to three rows near the top that match most expected columns; None if too few match."""
     best = None
     best_rank = (False, 0, 0, 0, 0)
     is_best_complete = False
@@ -94,7 +97,10 @@ def _best_header(sheet: RawSheet, headers: HeaderMatcher) -> Header | None:
 
 
 def _repeats(header: Header, texts: Mapping[int, str], headers: HeaderMatcher) -> bool:
-    """Return whether a row repeats the header: its words apart from brackets, or three or more of its columns."""
+    """Return whether a row repeats the header: it has the same words apart from brackets, or the same columns.
+
+    Equal words count from two columns on, and equal columns in other words from three.
+    """
     words = {plain_header(header.levels[index][-1]) for index in header.columns}
     if len(words) > 1 and words <= {*map(plain_header, texts.values())}:
         return True
@@ -125,7 +131,10 @@ def _is_title(texts: Mapping[int, str], header_rows: Iterable[Mapping[int, str]]
 
 
 def _levels_by_index(header_rows: Sequence[dict[int, str]], *, has_merged_cells: bool) -> dict[int, tuple[str, ...]]:
-    """Return the texts above each column, from the top."""
+    """Turn header rows into the distinct texts above each column, from the top, by column index.
+
+    Without merged cells, as in a .csv, an upper text also covers the empty cells to its right.
+    """
     rows = [dict(row) for row in header_rows]
     if not has_merged_cells:  # in a .csv, a header over several columns is only in the first of them
         for upper, lower in pairwise(rows):

@@ -64,7 +64,10 @@ def read_workbook(
 
 
 def _readable_sheets(sheets: Sequence[RawSheet], findings: list[RowFinding]) -> Iterator[RawSheet]:
-    """Yield the sheets that may hold a list. Add findings for duplicate names, and for an empty file."""
+    """Yield the sheets to import, skipping our own help sheets and all sheets that share a name.
+
+    Append an error to `findings` for each sheet with a shared name, and a warning if all sheets are empty.
+    """
     names = [sheet.name for sheet in sheets]
     for sheet in sheets:
         if sheet.name == HELP_SHEET or sheet.name.endswith(SKIPPED_SUFFIX):

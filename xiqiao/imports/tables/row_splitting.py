@@ -11,7 +11,10 @@ from xiqiao.imports.tables.sheet_table import SheetTable
 
 
 def split_row(table: SheetTable, number: int, cells: list[Any]) -> list[list[Any]]:
-    """Return one row for each value of a cell such as 支委会、党员大会; no row if the counts of two cells conflict."""
+    """Split a row with a cell such as 支委会、党员大会 into one row for each value; else return it as the only row.
+
+    Two cells with equally many values are paired up. If their counts conflict, add an error to the sheet and return [].
+    """
     rows = [cells]
     for index, column in table.columns.items():
         cell = cells[index] if index < len(cells) else None
@@ -67,9 +70,9 @@ def _with_cell(cells: Sequence[Any], index: int, value: Any) -> list[Any]:
 
 
 def _split_by(column: Column, cell: str) -> list[str]:
-    """Return the values of a cell. Free text is split only if its parts begin or end alike.
+    """Split a cell at the column's separator. Free text is split only if all parts begin or end alike.
 
-    So 新河东、新河西 are two values, but 书屋、会议室 is one.
+    "新河东、新河西" gives ["新河东", "新河西"], but "书屋、会议室" gives ["书屋、会议室"].
     """
     if re.fullmatch(r"\w(\s+\w){1,3}", cell.strip()):  # one word that is padded with spaces: 书 记
         return ["".join(cell.split())]

@@ -66,7 +66,11 @@ class LoneCell(NamedTuple):
 
 
 def section_headings(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> dict[int, tuple[Column, str]]:
-    """Return the headings between the rows of a table, by row number: a column, and its value for the rows below."""
+    """Return the headings between a table's rows, such as a branch's name, as {row number: (column, value)}.
+
+    The value applies to the rows below. The row just above the header may be a heading too. Return {} if there is no
+    heading below the header, or if most rows look like headings in a list that is not of people.
+    """
     headings = dict(_find_headings(sheet, headers, header))
     headings_below = sum(number > header.last for number in headings)
     rows_below = sum(number > header.last for number, *_ in sheet.rows)

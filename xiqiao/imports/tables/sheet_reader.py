@@ -1,4 +1,4 @@
-"""Read the rows of a table. Titles and headings apply to the rows below them; irregularities become findings."""
+"""Reading of a table's rows. Titles and headings apply to the rows below them; problems are noted for the user."""
 
 import re
 from collections import defaultdict
@@ -38,7 +38,7 @@ SUBTOTAL = re.compile(r"\S.* (汇总|计数|平均值)|总(计数?|平均值)")
 
 
 class SheetReader:
-    """Reader of the rows of one table. `tables.read_workbook` explains `year`, `answers` and `has_sections`."""
+    """Reader of the rows of one table. `reader.read_workbook` explains `year`, `answers` and `has_sections`."""
 
     def __init__(self, table: SheetTable, *, year: int | None, answers: Mapping[str, str], has_sections: bool) -> None:
         self.table = table
@@ -58,7 +58,7 @@ class SheetReader:
         self.skipped_texts = defaultdict[str, list[str]](list)
 
     def rows(self) -> list[Row]:
-        """Return the rows, and note what concerns several of them."""
+        """Read and return all data rows, and add warnings about skipped rows and vague remarks to the table."""
         rows = [*self._read_rows()]
         for reason, texts in self.skipped_texts.items():
             self.table.note(WARNING, "、".join(dict.fromkeys(texts)) + reason)
@@ -66,7 +66,7 @@ class SheetReader:
         return rows
 
     def _read_rows(self) -> Iterator[Row]:
-        """Yield the rows, and apply the headings between them."""
+        """Yield the data rows with the values from the headings above them. Skip rows that lack a `makes_row` value."""
         table = self.table
         reads_headings = table.headers.answers.get(SECTIONS) != ""
         necessary_keys = [column.key for column in table.columns.values() if column.makes_row]
@@ -88,13 +88,16 @@ class SheetReader:
                         yield row
 
     def _offer_headings_as_column(self, *, is_read: bool) -> None:
-        """Show the headings in the form as one more column, so that the user can choose 不读."""
+        """List the section headings in `table.headings` like a column, so that the user can choose not to read them."""
         columns, words = zip(*self.table.sections.values(), strict=True)
         key = columns[0].key if is_read else ""
         self.table.headings.append(ColumnHeading(SECTIONS, key, samples="、".join(words[:2]), letter="—"))
 
     def _apply_heading(self, number: int) -> None:
-        """Give a heading's value to the rows below, and end lower headings: a new branch ends the last 党小组."""
+        """Make the value of the heading in row `number` the default for the rows below, and add a note about it.
+
+        It ends the headings of lower levels: a new branch ends the last 党小组.
+        """
         table = self.table
         column, word = table.sections[number]
         # Importers declare wider columns first: the branch before its 党小组.
@@ -111,9 +114,9 @@ class SheetReader:
         table.note(NOTE, f"从这一行起，{column.label}按“{word}”读入。", number=number, index=0)
 
     def _is_row(self, number: int, cells: Sequence[Any]) -> bool:
-        """Return whether a row belongs to the list. Totals, remarks and repeated headers do not.
+        """Return whether a row holds data. Empty rows, totals, remarks and repeated headers do not.
 
-        Totals and remarks get a finding.
+        For a total or a remark, a note or warning is added to the sheet.
         """
         table = self.table
         texts = {index: text for index, cell in enumerate(cells) if (text := shown_text(cell))}
@@ -152,7 +155,7 @@ class SheetReader:
         )
 
     def _read_row(self, number: int, cells: Sequence[Any], *, is_hidden: bool) -> Row:
-        """Read a row with its findings."""
+        """Build a `Row` from the cells, headings and the user's answers, and add errors, warnings and questions."""
         table = self.table
         # The value may be in a doubtful column. The placeholder "" keeps it from being reported as missing.
         row = Row(table.sheet.name, number, {key: "" for key in table.proposed_keys if key})
@@ -178,7 +181,10 @@ class SheetReader:
         return row
 
     def _read_cells(self, row: Row, cells: Sequence[Any]) -> set[str]:
-        """Read the values of a row, and return the keys of the columns whose cell has an error."""
+        """Read the cells into `row.values`, and return the keys of the columns whose cell has an error.
+
+        Errors, warnings, and questions about ambiguous cells are added to the row.
+        """
         table = self.table
         faulty_keys = set[str]()
         month = self._month_beside(row.number, cells) or self.month
@@ -217,7 +223,7 @@ class SheetReader:
         return faulty_keys
 
     def _month_beside(self, number: int, cells: Sequence[Any]) -> str:
-        """Return the month from a column of its own, as 3月; "" without one."""
+        """Return the row's month from the table's separate month column, in the form 3月; "" if there is none."""
         index = self.table.month_index
         month = "" if index is None else shown_text(self.table.cell(number, index, cells)).removesuffix("份")
         return f"{month}月" if month.isdecimal() else month
@@ -237,7 +243,10 @@ class SheetReader:
     def _answer_or_ask(
         self, row: Row, *, question_for_all_rows: str, question_for_row: str, choices: Sequence[str]
     ) -> str:
-        """Return the user's answer for all rows, or for this row. Without one, add the question and return ""."""
+        """Return the user's answer for all rows, or for this row if they chose to answer row by row.
+
+        Without an answer, add the open question to `row.asks` and return "".
+        """
         answer = self.answers.get(question_for_all_rows, "")
         if answer == ROW_BY_ROW:
             answer = self.answers.get(question_for_row, "")
@@ -248,9 +257,10 @@ class SheetReader:
         return answer
 
     def _fill_missing_columns(self, row: Row) -> None:
-        """Fill missing columns from the row's title or the user's answers, or ask for them.
+        """Fill required columns that the table lacks, from the row's title or the user's answers.
 
-        A row is skipped if it asks nothing yet and has an error that no answer can settle.
+        Without an answer, the row gets a question and an error. Nothing is done for a row that has no question yet and
+        has an error that no answer can resolve.
         """
         answerable_kinds = {*LEFT_OUT_SENTENCES, FindingKind.NO_YEAR}
         errors = [finding for finding in row.findings if finding.level is ERROR]
@@ -280,9 +290,10 @@ class SheetReader:
                 self.table.note(ERROR, f"没有填{column.label}。", label=column.label, kind=FindingKind.MISSING, row=row)
 
     def _with_month_and_year(self, column: Column, index: int, cell: Any, *, month: str) -> Any:
-        """Complete a date with the month and the year from a title, a heading or another column.
+        """Return a date cell completed with `month` and the list's year where it lacks them; other cells unchanged.
 
-        If no year is known, a date that Excel stored keeps the year of its typing, and any other raises CellFault.
+        If no year is known, a date that Excel stored keeps the year in which it was typed, and any other date without a
+        year raises CellFault.
         """
         if not column.year_above:
             return cell

@@ -18,7 +18,7 @@ ANSWER_FOUND = "设立"
 ANSWER_DECLINE = "不设立"
 ANSWER_RENAME = "改名"
 ANSWER_KEEP_NAME = "名称不改"
-#: Never asked, but answered by an upload that keeps the proposed day: the first day in branches without members.
+#: Question for the first day in branches without members. It is never shown: keeping the default date answers it.
 FIRST_DAY = "还没有党员的支部，从哪天算起？"
 
 
@@ -56,7 +56,7 @@ READ_ANYWAY_SENTENCES: dict[str, str] = {
 
 
 def question_for_all(label: str) -> str:
-    """Return the question for a value that no column has. Its answer is stored under it, so do not reword it."""
+    """Return the question which value all rows have in a missing column. It is a stored key, so do not reword it."""
     return f"表里没有{label}，都是？"
 
 
@@ -71,7 +71,10 @@ def row_key(sheet: str, number: int) -> str:
 
 
 def left_out_key(sheet: str, number: int, title: str) -> str:
-    """Return the key of the answer that a row is left out. One line of a sheet may hold several units."""
+    """Return the key under which a batch stores that the user excluded a row.
+
+    It includes the title, because one row of a sheet may hold several units.
+    """
     return f"{row_key(sheet, number)} {title}"
 
 

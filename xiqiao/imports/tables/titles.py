@@ -33,7 +33,10 @@ MONTH_ALONE = re.compile(r"(?:20\d\d年)?(\d{1,2}月)份?")
 
 
 def values_in_titles(titles: Sequence[str], *, sheet: str, file: str, missing: Sequence[Column]) -> dict[str, Value]:
-    """Return values for missing columns, read from the titles, the sheet name or the file name."""
+    """Return the unit or kind of meeting that the titles, sheet name or file name give, by key of the missing column.
+
+    For the unit column, the title "东一党支部党员名册" gives "东一党支部". Columns without such a value are left out.
+    """
     values = dict[str, Value]()
     for column in missing:
         # A list of places founds the units in this column, and the name of a file is too weak a reason for that.
@@ -47,7 +50,10 @@ def values_in_titles(titles: Sequence[str], *, sheet: str, file: str, missing: S
 
 
 def _unit_in(titles: Sequence[str], *, sheet: str, file: str) -> str:
-    """Return the unit that follows a label such as 单位：, begins a title, or is the sheet name; else ""."""
+    """Return the unit that the titles, the sheet name or the file name give; else "". "单位：东一" gives "东一".
+
+    A labelled unit comes first, then one that begins a title or name, then a sheet name that ends like a unit's.
+    """
     # The label and the name may stand in two cells.
     pairs = [f"{label.rstrip(':：')}:{name}" for label, name in pairwise(titles)]
     for title in (*titles, *pairs):
@@ -60,7 +66,10 @@ def _unit_in(titles: Sequence[str], *, sheet: str, file: str) -> str:
 
 
 def kind_in(title: str, column: Column) -> str:
-    """Return the kind of meeting that a title names; "" if it names none or several, such as 三会一课."""
+    """Return the kind of meeting in a title, by the column's `header_values`: "2026年党课记录" gives "党课".
+
+    Return "" if the title names no kind or several, as 三会一课 does.
+    """
     kinds = {match[0] for match in re.finditer(column.header_values, title)} if column.header_values else set()
     return kinds.pop() if len(kinds) == 1 and "三会一课" not in kinds else ""
 
@@ -76,7 +85,10 @@ def title_of_former_members(*titles: str) -> str:
 
 
 def month_in(*titles: str) -> str:
-    """Return the month of the first title that names one, as 2月; "" if it names several."""
+    """Return the month of the first title that names any: "2027年2月活动安排" gives "2月".
+
+    Return "" if that title names several, or if no title names one.
+    """
     for title in titles:
         if months := MONTH_IN_TITLE.findall(plain_signs(title)):
             return f"{months[0]}月" if len(months) == 1 else ""
@@ -84,7 +96,7 @@ def month_in(*titles: str) -> str:
 
 
 def month_heading(cells: Sequence[Any]) -> str:
-    """Return the month that is the only text of a row, as 1月; "" for other rows."""
+    """Return the month if it is the only text in a row: ["一月", None] gives "1月". Other rows give ""."""
     texts = [text for cell in cells if (text := shown_text(cell))]
     match = MONTH_ALONE.fullmatch(in_figures(plain_header(texts[0]))) if len(texts) == 1 else None
     return match[1] if match else ""
