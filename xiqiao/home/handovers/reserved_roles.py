@@ -10,7 +10,8 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.roles import ESSENTIAL, OFFICE
 from xiqiao.home.handovers.handover import Handover
-from xiqiao.home.handovers.parts import GRANT_PREFIX, HandoverWay, Leaver
+from xiqiao.home.handovers.leaver import Leaver
+from xiqiao.home.handovers.parts import GRANT_PREFIX, HandoverWay
 
 _ADMINISTRATORS_STAY = (
     "系统管理员、安全管理员、审计管理员的账号不随交接移交。移交的人还保管着它们的密码或激活条的，"
