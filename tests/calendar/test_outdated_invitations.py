@@ -5,6 +5,7 @@ from datetime import date
 
 import pytest
 
+from tests.accounts.access import disable
 from tests.calendar.helpers import Apart, card_path, loaded, published, put_off
 from tests.support import engines
 from tests.support.cast import unit
@@ -37,6 +38,8 @@ def assert_leads_to(path, refusal):
 
 @pytest.mark.parametrize(("login", "act"), [("feng", "join"), ("feng", "decline"), ("liang", "join_all")])
 def test_answer_to_the_old_time_leads_to_the_new_one(visitor, path, login, act):
+    if act == "join_all":
+        disable("feng")  # the village answers for branches without staff
     clerk = visitor(login)
     old_button = button(clerk.open(path), act)
     put_off(joint_at(path), NEW_DAY)
@@ -59,16 +62,17 @@ def test_old_page_does_not_reverse_a_colleague_who_has_joined(visitor, path):
 
 
 def test_old_pages_lead_to_a_colleague_who_has_declined(visitor, path):
-    feng, liang = visitor("feng"), visitor("liang")
+    disable("feng")
+    wen, liang = visitor("wen"), visitor("liang")
     page = liang.open(path)
-    declining = button(feng.open(path), "decline")
+    declining = button(wen.open(path), "decline")
     del declining["seen"]  # the form of release 1.13.0
-    feng.post(f"{path}/invitation", status=303, **declining)
+    wen.post(f"{path}/invitation", status=303, **declining)
     for act in ("join", "join_all"):
         assert_leads_to(path, liang.post(f"{path}/invitation", status=409, **button(page, act)))
     assert "东一答复不参加" in liang.open(path)
     own_path = f"/calendar/events/{declining['own']}"
-    assert_leads_to(own_path, feng.post(f"{own_path}/joint", status=409, joint=joint_at(path).id, act="replace"))
+    assert_leads_to(own_path, wen.post(f"{own_path}/joint", status=409, joint=joint_at(path).id, act="replace"))
 
 
 def test_card_on_the_public_server_shows_the_new_time_without_an_internal_link(settings, context):

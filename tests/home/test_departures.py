@@ -6,13 +6,15 @@
 from typing import NamedTuple
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import update
 
 from tests.accounts.access import give
 from tests.appraisal.rounds.helpers import appointed, entered, opened, planned
 from tests.calendar.answers import activity, answer
 from tests.calendar.helpers import card_path, drawn_up, invited, published
 from tests.home.people_named import clear_contacts, series_of
+from tests.imports.books import book
+from tests.imports.staged import uploaded
 from tests.meetings.helpers import task_given
 from tests.members.people import appoint, enrol, enter
 from tests.outreach.telling import arranged
@@ -21,6 +23,7 @@ from tests.support.cast import account, member, one, unit
 from tests.support.days import ago
 from tests.support.visitor import links_on
 from xiqiao.appraisal.shared_marks.actions import other_collectors
+from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -28,7 +31,6 @@ from xiqiao.core.roles import Role
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Fact, PostKind
 from xiqiao.operations.nightly import nightly
-from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Lecturer, Place
 
 NAME, PHONE = "何炳坤", "13800001014"
@@ -68,12 +70,12 @@ def invitation():
 
 def contact_of_an_event():
     event = published(contact=NAME, contact_phone=PHONE)
-    pages = [*event_pages(event, "", "/announcement", "/poster"), f"/p/{event.uid}"]
+    pages = [*event_pages(event, "", "/text", "/poster"), f"/p/{event.uid}"]
     return Relation(pages, CONTACT_WARNING, pages[0])
 
 
 def contact_in_a_notice():
-    pages = event_pages(published("樵西村", contact=NAME), "/announcement")
+    pages = event_pages(published("樵西村", contact=NAME), "/text")
     return Relation(pages, CONTACT_WARNING, pages[0], "jie")
 
 
@@ -93,22 +95,21 @@ def team():
     return Relation(["/outreach", path], f"{NAME}（已离开）", path, "lin")
 
 
-def new_lecturer():
-    lecturer = Lecturer(name=NAME, unit=unit("东一"), member=member(NAME), phone=PHONE, topics=("村史",))
-    return db.session.scalar(select(Lecturer).filter_by(member_id=member(NAME).id)) or add_resource(lecturer, by=None)
+def lecturer():
+    return one(Lecturer, member_id=member(NAME).id)
 
 
 def lecture():
-    return Relation(event_pages(published(lecturer=new_lecturer()), "", "/announcement"), "讲师已不在")
+    return Relation(event_pages(published(lecturer=lecturer()), "", "/text"), "讲师已不在")
 
 
 def list_of_lecturers():
-    return Relation(["/lecturers", f"/lecturers/{new_lecturer().id}"], "已不在", "/lecturers", "lin")
+    return Relation(["/lecturers", f"/lecturers/{lecturer().id}"], "已不在", "/lecturers", "lin")
 
 
 def proposed_judge():
     give("hebo", Role.JUDGE, "西樵镇")
-    return Relation([f"/rounds/{planned().id}/judges/new", "/rounds/short/rubrics/1"])
+    return Relation([f"/rounds/{planned().id}/panel/judges/new", "/rounds/short/rubrics/1"])
 
 
 def seat_on_a_panel():
@@ -118,12 +119,12 @@ def seat_on_a_panel():
 
 def task():
     task_given("东一", owner=NAME)
-    return Relation(["/tasks/1"], "责任人")
+    return Relation(["/tasks/1"], f"责任人{NAME}已不在")
 
 
 def post():
-    appoint(member(NAME), PostKind.ORGANISER)
-    return Relation([f"/network/{unit('东一').id}"], "任职")
+    appoint(member(NAME), PostKind.COMMITTEE_MEMBER)
+    return Relation([f"/units/{unit('东一').id}"], f"{NAME}已去世，还登记着")
 
 
 RELATIONS = (
@@ -185,8 +186,11 @@ def left_behind(in_db):
         cancel_event(published("樵西村", contact=NAME), "下雨")
         series_id, station = series_of("西樵镇", "西一", NAME, PHONE).id, one(Place, name="樵东村党群服务中心")
         station.contact = NAME
-        village_id, lecturer_id = arranged("樵西村", (NAME,)).unit_id, new_lecturer().id
-        lecture_id = published(lecturer=new_lecturer()).id
+        village_id, lecturer_id = arranged("樵西村", (NAME,)).unit_id, lecturer().id
+        for model in (Event, Series):
+            db.session.execute(update(model).values(lecturer_id=None))
+        lecture_id = published(lecturer=lecturer()).id
+        course_id = series_of("东一", "东一", "", lecturer=lecturer()).id
         return member(NAME).id, [
             f"/members/{member(NAME).id}/handover",
             f"/calendar/series/{series_id}/change",
@@ -194,6 +198,7 @@ def left_behind(in_db):
             f"/places/{station.id}/edit",
             f"/outreach/{village_id}",
             f"/lecturers/{lecturer_id}/close",
+            f"/calendar/series/{course_id}/change",
             f"/calendar/events/{lecture_id}/edit",
         ]
 
@@ -211,7 +216,7 @@ def test_page_after_a_death_names_what_is_left_and_links_to_its_forms(lin, left_
         "1 项活动、1 个系列、1 处阵地的联系人还写着何炳坤的姓名或手机。",
         "何炳坤还在樵西村的驻点团队里。",
         "何炳坤还在讲师团里。",
-        "1 项活动的讲师还是何炳坤。",
+        "1 项活动、1 个系列的讲师还是何炳坤。",
     ):
         assert page.html.count(sentence) == 1, page
     assert (warning_links(page), "请告诉" in page) == (links, False)
@@ -222,7 +227,7 @@ def test_page_after_a_death_names_what_is_left_and_links_to_its_forms(lin, left_
 def test_branch_clerk_is_told_whom_to_tell_of_what_she_cannot_change(visitor, left_behind):
     member_id, links = left_behind
     page = enter_death(visitor("feng"), member_id)
-    assert warning_links(page) == [links[0], links[-1]]
+    assert warning_links(page) == [links[0], *links[-2:]]
     for advice in ("西樵镇、樵西村、樵东村的，请告诉该单位的书记或党建办修改", "请告诉党建办调整", "请告诉党建办停用"):
         assert advice in page
     assert not any(title in page for title in ("巡河", "西樵镇的系列"))
@@ -236,6 +241,17 @@ def test_list_after_a_transfer_out_of_town_has_the_warnings_with_their_links(lin
     page = lin.open(lin.fill_in(f"/members/{member_id}/transfer", **values).location)
     assert set(links) <= set(links_on(page))
     assert "&lt;i&gt;巡河" in page
+
+
+def test_imported_roster_leads_to_the_contacts_after_the_death_is_entered(lin, in_db):
+    with in_db:
+        published("东二", contact="谭永福")
+        path = f"/members/{member('谭永福').id}"
+    batch_path = uploaded(lin, book("姓名 性别 所在支部 备注|谭永福 男 东二 已去世|苏雪梅 女 东二 _", "Sheet1"))
+    (choice_path,) = links_on(lin.open(batch_path), path)
+    (form_path,) = links_on(lin.open(choice_path), f"{path}/facts/new/died")
+    assert lin.fill_in(form_path, since=today(), basis="名册").location == batch_path
+    assert f"{path}/handover" in links_on(lin.open(batch_path))
 
 
 def test_warnings_end_when_contact_and_team_are_changed(lin, in_db):
@@ -252,26 +268,26 @@ def test_warnings_end_when_contact_and_team_are_changed(lin, in_db):
 
 def test_contacts_of_an_office_role_are_not_offered_to_the_branch(visitor, in_db):
     with in_db:
-        give("hebo", Role.CLERK, "西樵镇")
-        published("西樵镇", contact=NAME)
-        die()
-        path = f"/members/{member(NAME).id}"
+        give("mai", Role.CLERK, "西樵镇")
+        published("西樵镇", contact="麦小苗")
+        die("麦小苗")
+        path = f"/members/{member('麦小苗').id}"
     assert "西樵镇的，请告诉" in visitor("feng").open(path)
     assert warning_links(visitor("lin").open(path)) == [f"{path}/handover"]
 
 
 def test_page_of_an_event_warns_only_its_keepers_and_only_while_it_is_to_come(visitor, in_db):
     with in_db:
-        values = {"contact": NAME, "lecturer": new_lecturer(), **invited(NAME, "麦小苗")}
+        values = {"contact": NAME, "lecturer": lecturer(), **invited(NAME, "麦小苗")}
         events = [published(**values), plan_event(drawn_up(**values)), published(day=ago(1), **values)]
         paths = [event_pages(event, "")[0] for event in events]
-        lecturer_path = f"/lecturers/{new_lecturer().id}"
+        lecturer_path = f"/lecturers/{lecturer().id}"
         die()
     feng, mai, warnings = visitor("feng"), visitor("mai"), (CONTACT_WARNING, "讲师已不在", "受邀的何炳坤已不在")
     for reader, path, count in ((feng, paths[0], 3), (feng, paths[1], 3), (feng, paths[2], 0), (mai, paths[0], 0)):
         page = reader.open(path)
         assert sum(warning in page for warning in warnings) == count, page
-    assert CONTACT_WARNING not in mai.open(f"{paths[0]}/announcement")
+    assert CONTACT_WARNING not in mai.open(f"{paths[0]}/text")
     assert "这位讲师已不在" in feng.open(lecturer_path)
 
 

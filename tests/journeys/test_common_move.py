@@ -24,6 +24,7 @@ def test_seven_branches_move_in_one_form_and_card_feed_and_notice_agree(walker, 
         card, feed, uid = card_path(), f"/feeds/{subscribed(FeedKind.PERSONAL).code}.ics", loaded(event_ids[0]).uid
         db.session.commit()
     liang = walker("liang", size="360x740").open("/calendar/manage?words=村里的党日")
+    liang.page.locator("[name=chosen]").first.check()
     liang.page.get_by_label("全选").check()
     liang.press("改期")
     liang.sees("7 个支部")
@@ -35,8 +36,8 @@ def test_seven_branches_move_in_one_form_and_card_feed_and_notice_agree(walker, 
     liang.step("act")
     with house.app.app_context():
         assert len({loaded(event_id).hours for event_id in event_ids}) == 1
-    for path in (None, f"/calendar/events/{event_ids[0]}/announcement", f"{card}/events/{event_ids[0]}"):
+    for path in (None, f"/calendar/events/{event_ids[0]}/text", f"{card}/events/{event_ids[0]}"):
         text = (liang.open(path) if path else liang).page.locator("#main").inner_text()
         assert all(words in text for words in (month_day(NEW_DAY), "09:00–10:30", "统一安排")), text
     entry = house.app.test_client().get(feed).text.partition(f"UID:{uid}")[2].partition("END:VEVENT")[0]
-    assert all(f"{NEW_DAY:%Y%m%d}T{utc}00Z" in entry for utc in ("0100", "0230")), entry
+    assert all(f"Shanghai:{NEW_DAY:%Y%m%d}T{clock}00" in entry for clock in ("0900", "1030")), entry

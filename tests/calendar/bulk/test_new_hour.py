@@ -115,7 +115,15 @@ def test_event_whose_hours_change_while_it_waits_for_its_portion_is_left(visitor
 def test_move_that_release_1_13_has_queued_is_finished_and_undone(visitor, monkeypatch):
     monkeypatch.setattr(actions, "PORTION", 1)
     event_ids, liang = two_meetings(starts="9:00"), visitor("liang")
-    told = {"what": "活动", "title": "", "hours": "", "where": "", "day": str(DAY), "wants_reply": True, "is_known": True}
+    told = {
+        "what": "活动",
+        "title": "",
+        "hours": "",
+        "where": "",
+        "day": str(DAY),
+        "wants_reply": True,
+        "is_known": True,
+    }
     asked = {"day": str(DAY), "told": told, "signed": "樵东村", "where": "", "by_days": 3, "day_off": None}
     act_id = actions.store_act(
         ActKind.MOVE,

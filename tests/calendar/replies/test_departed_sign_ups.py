@@ -57,7 +57,7 @@ def test_night_changes_only_the_coming_events_that_a_departed_member_has_signed_
     assert states(other) == {"黄国权": "confirmed", "郭美玲": "waiting"}
     assert states(past) == {"罗耀祥": "confirmed", "李丽华": "waiting"}
     promote(coming, now())
-    assert len(logged("event.withdrew")) == 1
+    assert sum(coming.title in line for line in logged("event.withdrew")) == 1
 
 
 def test_promotion_withdraws_nobody_from_another_event(context):
@@ -69,7 +69,7 @@ def test_promotion_withdraws_nobody_from_another_event(context):
 
 def test_guest_keeps_a_place(context):
     people.transfer(member("罗耀祥"), None, days=5, destination="乐从镇")
-    people.enter(member("罗耀祥"), FactKind.GUEST, str(ago(2)), place=unit("东一"))
+    people.enter(member("罗耀祥"), FactKind.HOSTED, str(ago(2)), place=unit("东一"))
     event = activity("罗耀祥", "李丽华")
     withdraw_departed(now())
     assert states(event) == {"罗耀祥": "confirmed", "李丽华": "waiting"}

@@ -68,7 +68,7 @@ def test_office_hands_on_the_events_and_series_of_town_and_villages(lin, visitor
     assert "5 项活动、2 个系列的联系人和公开的手机号（西樵镇）" in form
     assert "海报和公开页面上都看得到" in form
     url = hand_over("zhou")
-    assert "麦小苗 138 0000 1015" in lin.open(f"/calendar/events/{event_id}/announcement")
+    assert "联系人：麦小苗 13800001015" in lin.open(f"/calendar/events/{event_id}/text")
     assert in_db(lambda: [*map(contacts_in, series_ids)]) == [(MAI, {MAI})] * 2
     visitor("aan").fill_in(url, f"{url}/withdrawal")
     assert in_db(lambda: [contact_of(event_id), *map(contacts_in, series_ids)]) == [ZHOU, *[(ZHOU, {ZHOU})] * 2]
@@ -161,7 +161,10 @@ def test_handover_that_waits_since_release_1_13_hands_on_nothing_unseen(visitor,
         facts = {"unit": unit("党建办"), "name": "周小敏", "since": today(), "basis": "调令", "taken": []}
         db.session.add(Handover(ways=ways, **people, **sending, **facts))
     aan = visitor("aan")
-    assert "（西樵镇）：交给接手的人 1 项活动的联系人和公开的手机号：交给接手的人 交接清单" in aan.open("/handovers/1").words
+    assert (
+        "（西樵镇）：交给接手的人 1 项活动的联系人和公开的手机号：交给接手的人 交接清单"
+        in aan.open("/handovers/1").words
+    )
     aan.fill_in("/handovers/1", "/handovers/1/confirmation")
     with in_db:
         assert [contact_of(own_id), contacts_in(series_id), contacts_in(lone_id)[0]] == [MAI, (ZHOU, {ZHOU}), ZHOU]

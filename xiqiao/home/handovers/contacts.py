@@ -11,6 +11,7 @@ from sqlalchemy import or_, select
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import today
+from xiqiao.core.dates import ONE_DAY
 from xiqiao.core.db import db
 from xiqiao.core.text.phones import is_mobile
 from xiqiao.home.handovers.leaver import Leaver
@@ -37,9 +38,9 @@ def contacts_of(leaver: Leaver) -> Contacts:
     events, places = leaver.contacts_by_name
     series_ids = {event.series_id for event in events if event.series_id}
     is_named = or_(Series.contact == leaver.name, Series.contact_phone.in_(leaver.phones))
-    is_running = or_(Series.until.is_(None), (Series.until > today()) & (Series.until >= Series.since))
-    series = select(Series).where(is_named, is_running | Series.id.in_(series_ids)).order_by(Series.id)
-    rows: list[WithContact] = [*db.session.scalars(series), *events, *places]
+    named_series = db.session.scalars(select(Series).where(is_named).order_by(Series.id))
+    series = (row for row in named_series if row.id in series_ids or has_more_dates(row))
+    rows: list[WithContact] = [*series, *events, *places]
     contacts = Contacts()
     for row in rows:
         workplace = leaver.workplace_over(row.unit)
@@ -53,6 +54,10 @@ def contacts_of(leaver: Leaver) -> Contacts:
         elif workplace:
             contacts.doubtful.append(row)
     return contacts
+
+
+def has_more_dates(series: Series) -> bool:
+    return series.overlaps(today() + ONE_DAY, None)
 
 
 def _is_own(leaver: Leaver, row: WithContact, workplace: Unit) -> bool:
