@@ -231,6 +231,7 @@ def test_branch_clerk_is_told_whom_to_tell_of_what_she_cannot_change(visitor, le
     for advice in ("西樵镇、樵西村、樵东村的，请告诉该单位的书记或党建办修改", "请告诉党建办调整", "请告诉党建办停用"):
         assert advice in page
     assert not any(title in page for title in ("巡河", "西樵镇的系列"))
+    assert "注意" not in visitor("liang").open(f"/members/{member_id}").words, "a reviewer only reads the register"
 
 
 def test_list_after_a_transfer_out_of_town_has_the_warnings_with_their_links(lin, in_db, left_behind):
