@@ -6,14 +6,14 @@ from tests.appraisal.rounds import helpers as rounds
 
 @pytest.fixture(autouse=True)
 def no_figures():
-    """Empty the test's source of data after each test."""
+    """Clear `FIGURES`, the fake data source of indicators, after each test."""
     yield
     rounds.FIGURES.clear()
 
 
 @pytest.fixture
 def notice_up(in_db):
-    """Round 1 in 公示. 东一: five judges gave 20 to 24 for item 3, whose id is 3; 冯月好 is clerk there."""
+    """Bring round 1 to its 公示. Five judges gave 东一, whose clerk is 冯月好, 20 to 24 for indicator 3 (id 3)."""
     in_db(lambda: announced({"东一": ["20", "21", "22", "23", "24"], "东二": ["25"] * 5, "西一": ["10"] * 5}))
 
 

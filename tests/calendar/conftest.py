@@ -15,13 +15,13 @@ from xiqiao.core.desk import lines_of
 
 @pytest.fixture
 def without_2027(context):
-    """The notice of holidays for 2027 is not known yet."""
+    """Mark the holidays of 2027 as not yet announced."""
     enter_notice(2027, "尚未公布", is_whole=False)
 
 
 @pytest.fixture
 def draw_series(context):
-    """Return a function for an unsaved series, 每月5日 from 2026-09-01 on: `draw_series("樵东村", until=…)`."""
+    """Return a factory of unsaved series, 每月5日 from 2026-09-01 on: `draw_series("樵东村", until=…)`."""
 
     def make(
         unit="东一",
@@ -67,7 +67,7 @@ def repeat(draw_series):
 
 @pytest.fixture
 def todo(app, person):
-    """`todo("feng", "讲师")`: title, detail, address and deadline of her desk's lines with this word."""
+    """`todo("feng", "讲师")` returns title, detail, URL and deadline of each line on her desk with that word."""
 
     def read(login, word):
         with app.test_request_context():
@@ -80,7 +80,7 @@ def todo(app, person):
 
 @pytest.fixture
 def visitor(app, context):
-    """`visitor("feng")` as everywhere, but the test keeps a session beside her requests."""
+    """Override `visitor`, so that a test can keep its own database session open between requests."""
 
     def make(login=None):
         made = Apart(app)

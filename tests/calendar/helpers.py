@@ -39,8 +39,8 @@ FIFTH = RepeatRule(Repeat.MONTHLY_DAY, day=5)
 THURSDAYS = RepeatRule(Repeat.WEEKLY, weekday=3)
 
 
-#: Built once, since tests ask them some thousand times. Events of tests have so few people, units and files that one read
-#: is less than one for each.
+#: These statements are built once, since tests run them thousands of times. Test events have few people, units and
+#: files, so one joined query is faster than a query for each relationship.
 THEME = select(Theme).where(Theme.name == bindparam("name"))
 KINDS = select(Kind).where(Kind.key.in_(bindparam("keys", expanding=True)))
 SHOWN = (Event.unit, Event.theme, Event.place, Event.lecturer, Event.kinds, Event.files, Event.invitees)
@@ -56,7 +56,7 @@ DAYS_OFF |= {date.fromisoformat(day) for rows in _bundled_notices().values() for
 
 
 def week_without_holiday(days):
-    """Return the first day, at least so many ahead, that begins eight days without a holiday: forms ask about those."""
+    """Return the first day, at least `days` ahead, that begins eight days without a holiday. Forms ask about holidays."""
     day = soon(days)
     return week_without_holiday(days + 1) if DAYS_OFF.intersection(days_between(day, day + timedelta(days=7))) else day
 
@@ -91,7 +91,7 @@ def at(day, clock="14:30"):
 
 
 def told_of(event):
-    """Return what was announced about an event, in order: who, what, the day that it left, and the sentence."""
+    """Return a text for each change of an event, oldest first: the actor, the kind, the former day and the sentence."""
     return [
         f"{row.by_name}{row.what.label}{row.old_day or ''}|{row.sentence}" for row in reversed(changes_of(event.id))
     ]
@@ -185,7 +185,7 @@ def close(resource, on):
 
 
 def hush():
-    """Remove all reminders that the demonstration's own events would give."""
+    """Remove all reminders that the demo's own events would cause."""
     db.session.execute(delete(EventChange))
     db.session.execute(
         update(Event).values(wants_reply=False, audience=Audience.INVITED, capacity=None, lecturer_id=None)
@@ -212,7 +212,7 @@ def qr_code(url):
 
 
 def assert_light(reader, page):
-    """Check that an old telephone can bear the page: its elements, and its compressed bytes with the style sheet."""
+    """Check that a page suits an old phone: at most 800 elements, and 14 KB gzipped together with its style sheet."""
     address = re.search(r'/assets/[^"]+app\.css', page.html)[0]
     style = apart(reader.client.get, address, headers={"Accept-Encoding": "gzip"})
     assert len(gzip.compress(page.html.encode(), compresslevel=9)) + len(style.data) <= 14 * 1024
@@ -220,7 +220,7 @@ def assert_light(reader, page):
 
 
 def act_begun():
-    """feng has found another place for an event."""
+    """Return a bulk act in which 冯月好 moves one event to another place."""
     event, by = published("东一"), account("feng")
     told = {"what": event.title, "title": event.title, "day": None, "hours": "", "where": "", "wants_reply": False}
     asked = {"place_id": 0, "place_words": "祠堂", "where": "祠堂", "told": told, "signed": "东一"}
@@ -228,7 +228,7 @@ def act_begun():
 
 
 class Apart(Visitor):
-    """A visitor whose requests have a context, and so a transaction, of their own beside that of the test."""
+    """Visitor whose requests run in their own context and transaction, apart from those of the test."""
 
     def sign_in_as(self, *args, **more):
         return apart(super().sign_in_as, *args, **more)

@@ -1,6 +1,6 @@
-"""What somebody wrote for the first release, with each way in which Python lets one import.
+"""Program written against the first release. It uses each form of Python's import statement.
 
-It stays as it was written then: where it has to be changed, a promise was broken.
+Never edit its code. If it no longer runs, a promise of compatibility has been broken.
 """
 
 from datetime import date

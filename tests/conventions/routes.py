@@ -1,7 +1,11 @@
-"""Who may reach which route: the table in `who_may/`, written by hand.
+"""The hand-written table in `who_may/`, which says who may use each route.
 
-A line is method, path, who may, and examples for the path's parameters. Who may are logins of the cast, or `*` everybody
-signed in, `public` also strangers, `step` a sign-in that waits there, `own` those whose own it is (here nobody's).
+A line has the method, the path, the permitted logins, and examples for the path's parameters. In place of logins:
+
+    *       everybody who is signed in
+    public  everybody, also without signing in
+    step    somebody whose sign-in has reached this step
+    own     the owner of the row; nobody in these tests owns one
 """
 
 from pathlib import Path

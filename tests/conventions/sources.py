@@ -24,7 +24,7 @@ def parsed(path: Path) -> ast.Module:
 
 @cache
 def nodes(path: Path) -> list[ast.AST]:
-    """Return all nodes of a file. Kept, since walking all files takes a second."""
+    """Return all syntax nodes of a file. They are cached, since walking all files takes a second."""
     return list(ast.walk(parsed(path)))
 
 

@@ -31,7 +31,7 @@ def test_every_logged_action_is_in_the_audit_catalogue_with_its_keys():
 
 
 def test_every_action_in_the_audit_catalogue_is_logged_somewhere():
-    #: these come by way of a parameter of accounts.authentication.set_password, and from files.attachments
+    #: These acts reach the log through a parameter, in `set_password` and in `files.attachments`.
     by_parameter = {"account.activated", "account.password_changed"}
     by_parameter |= {
         f"{kind}.file_{act}"
@@ -46,7 +46,7 @@ def test_every_action_in_the_audit_catalogue_is_logged_somewhere():
         "meeting.document_kept",
         "paper_sheet.discarded",
         "results.dropped",
-    }  # in logs that earlier versions wrote
+    }  # only the logs of earlier releases have these acts
     assert CATALOGUE.keys() - {act for act, _ in calls()} - by_parameter == former
 
 

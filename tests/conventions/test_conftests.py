@@ -1,4 +1,4 @@
-"""Only pytest loads a `conftest.py`. What tests import stands in the `helpers.py` beside it."""
+"""Only pytest loads a `conftest.py`. Code that tests import belongs in the `helpers.py` beside it."""
 
 from tests.conventions.sources import imports, name_of
 from xiqiao.config import ROOT

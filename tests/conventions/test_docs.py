@@ -8,13 +8,13 @@ from xiqiao.config import ROOT
 
 PLACES = ("xiqiao", "templates", "static/js", "static/css", "tests", "tools", "bench", "docs", ".ci", ".github")
 TEXTS = {".py", ".html", ".js", ".css", ".csv", ".md", ".toml", ".in", ""}
-#: A page, and a heading of it: `docs/rules.md#votes`.
+#: Matches the name of a Markdown file with an optional anchor, such as `docs/rules.md#votes`.
 NAMED = re.compile(r"([\w./-]*\w\.md)(?:#([\w-]+))?")
 
 
 @cache
 def headings(page):
-    """Return the headings of a page as links name them."""
+    """Return the anchors of a page's headings."""
     found = re.findall(r"^#+ (.+)$", page.read_text("utf-8"), re.MULTILINE)
     return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in found}
 
@@ -33,7 +33,7 @@ def test_links_to_docs_point_to_existing_pages_and_headings():
 
 
 def test_package_docstrings_mention_only_existing_names():
-    """Their docstrings are tables of contents: of modules, and of functions, classes and columns."""
+    """A package's docstring is a table of contents, which names modules, functions, classes and columns."""
     texts = {path: path.read_text("utf-8") for path in (ROOT / "xiqiao").rglob("*.py")}
     defined = re.compile(r"^ *(?:(?:def|class) |(?=\w+: Mapped))(\w+)", re.MULTILINE)
     known = {name for text in texts.values() for name in defined.findall(text)}
@@ -49,7 +49,7 @@ def test_package_docstrings_mention_only_existing_names():
 
 
 def test_texts_quoted_in_the_chinese_manuals_exist_in_the_program():
-    """Buttons, headings and lines of the doctor, in the very words: offices look for them."""
+    """Users look for the exact words that a manual quotes from buttons, headings and `xiqiao doctor`."""
     sources = [
         *(ROOT / "xiqiao").rglob("*.py"),
         *(ROOT / "templates").rglob("*.html"),

@@ -1,4 +1,4 @@
-"""Fields of all forms: nothing is cut without a word, and a phone shows the keys that are needed."""
+"""No form field silently truncates its input, and each opens the right keyboard on a phone."""
 
 import re
 import sys
@@ -15,13 +15,13 @@ from xiqiao.rulebook.settings import NAME_ORDER
 from xiqiao.rulebook.views import RuleForm
 
 pytestmark = pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-#: Controls that are no fields of a form.
+#: Templates with hand-written controls, which are not WTForms fields.
 WRITTEN_BY_HAND = {"appraisal/_control.html", "appraisal/paper_sheets/paper_entry.html", "errors/_sign_in.html"}
 PHONE = re.compile(r"^(?!.*或).*(电话|手机号?)$")
 
 
 class Everything(MultiDict):
-    """A form that was posted with one text in each of its fields."""
+    """Posted form data that has the same text for every field."""
 
     def __init__(self, typed):
         super().__init__({"any": typed})
@@ -34,7 +34,7 @@ class Everything(MultiDict):
 
 
 def typed_fields(base, typed):
-    """Yield each text field of each form, filled with this text: its name, the form, the field."""
+    """Fill all forms with this text. Yield the name, the form and the field for each of their text and number fields."""
     for kind in subclasses_of(base):
         if vars(sys.modules[kind.__module__]).get(kind.__name__) is kind:
             form = kind(*((NAME_ORDER,) if issubclass(kind, RuleForm) else ()), formdata=Everything(typed))
@@ -46,7 +46,7 @@ def typed_fields(base, typed):
 
 
 def keys_for(field, control):
-    """Return the keyboards that fit a field. Those for figures have no minus, and on an iPhone no letters."""
+    """Return the input modes that fit a field. Numeric keyboards have no minus sign, and on an iPhone no letters."""
     if 'type="hidden"' in control or any((getattr(check, "min", 0) or 0) < 0 for check in field.validators):
         return [""]
     if isinstance(field, IntegerField | DecimalField):
@@ -76,7 +76,7 @@ def test_length_errors_say_by_how_much_the_text_is_too_long(app):
     said, long = [], "字" * 20_001
     with app.test_request_context("/", method="POST"):
         for name, form, field in typed_fields(Form, "三"):
-            if isinstance(field.data, str | list):  # a text, or its lines; read once, not by all fields of a form
+            if isinstance(field.data, str | list):  # a text or its lines; only this field gets the long value
                 field.data = long if isinstance(field.data, str) else [long]
                 field.validate(form)
                 said += [f"{name}: {each}" for each in field.errors if "个字" in str(each)]
@@ -84,12 +84,13 @@ def test_length_errors_say_by_how_much_the_text_is_too_long(app):
     assert len(said) > 200
 
 
-#: What is wanted in the end but may be missing when it is saved; and 开始, which `missing_answers` asks for but of a whole day.
+#: The first module marks fields that are needed in the end, but may be empty in a draft. The second marks 开始, which
+#: `missing_answers` requires unless the event lasts a whole day.
 FLAGGED_BY_HAND = {"appraisal/practice/sample_views.py", "calendar/events/fields.py"}
 
 
 def test_only_the_listed_modules_set_the_required_flag_by_hand(app):
-    """By `not_blank`, `needs` or `missing_answers`: a flag alone would leave it to the action, which is asked last."""
+    """Use `not_blank`, `needs` or `missing_answers`. With the flag alone, the error comes only after all others."""
     flags = re.compile(r"flags\.required = True")
     named = {
         path.relative_to(ROOT / "xiqiao").as_posix()
@@ -99,7 +100,7 @@ def test_only_the_listed_modules_set_the_required_flag_by_hand(app):
     assert named == FLAGGED_BY_HAND
 
 
-#: Who, which form, what stands in it, and all that it says is missing.
+#: Each case has a login, the form's URL, the submitted values, and all expected messages about missing values.
 INCOMPLETE = [
     ("wen", "/places/new", {}, ["请填写名称。", "请选择。"]),
     ("lin", "/matters/new/project", {}, ["请选择。", "请填写事项名称。", "请写明主要内容。"]),

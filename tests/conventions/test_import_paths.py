@@ -1,4 +1,4 @@
-"""Programs of others import our modules. Each keeps its path, and the rules keep their names and arguments."""
+"""Other programs import our modules. So each module keeps its path, and the rules keep their names and arguments."""
 
 import os
 import re
@@ -21,7 +21,7 @@ from xiqiao.core.forms import Form
 from xiqiao.former import successors
 from xiqiao.launch.launcher import prepare_instance
 
-#: As the first release had them.
+#: These names are those of the first release.
 RELEASED = """
 meetings.votes.rules: Body; Threshold; Quorum; Majority; VotingRule; parse_rule(text); VotingRuleKind; ShareKind
 meetings.votes.voting: Figures; QuorumFound; Verdict; decide(rule, figures, is_deferred, close); find_quorum(rule,
@@ -108,7 +108,7 @@ def test_released_modules_import_with_every_form_of_import_statement(module):
 
 
 def test_program_written_for_the_first_release_gets_the_same_results():
-    """With the types, enums and exceptions that one needs to call the rules."""
+    """The program also imports the types, enums and exceptions that a caller of the rules needs."""
     program = run_path(str(Path(__file__).with_name("released_program.py")))
     assert program["FOUND"] == {
         "party age": date(1970, 5, 1),
@@ -123,14 +123,14 @@ def test_program_written_for_the_first_release_gets_the_same_results():
 
 
 def test_program_written_for_the_first_release_runs_in_a_fresh_process():
-    """Here nothing else has loaded the program, and with it the tables that the rules refer to."""
+    """In a fresh process, no earlier import has loaded the models to which the rules refer."""
     subprocess.run([sys.executable, "-m", "tests.conventions.released_program"], cwd=ROOT, check=True)
 
 
 def test_former_import_paths_and_names_resolve_to_their_replacements():
     for former, present in successors().items():
         found, successor = resolve_name(former), resolve_name(present)
-        if found is not successor:  # a module of today has the former path
+        if found is not successor:  # the former path now belongs to another module
             assert ":" not in former, former
             defined = [name for name, value in vars(successor).items() if getattr(value, "__module__", "") == present]
             public = [name for name in defined if not name.startswith("_")]
@@ -193,7 +193,7 @@ def test_star_import_provides_both_former_and_current_names(module, former, pres
 
 
 def test_own_code_imports_no_former_names():
-    """mypy finds a former name, but takes any attribute of `xiqiao` itself."""
+    """mypy reports most former names, but it accepts any attribute of the package `xiqiao` itself."""
     present = {sources.name_of(path) for path in sources.MODULES}
     former = {path.replace(":", ".") for path in successors()} - present
     former |= {name for name in present if name.startswith("xiqiao.former.")} - {"xiqiao.former.endpoints"}

@@ -11,9 +11,9 @@ from xiqiao.operations.schema import MIGRATIONS
 
 pytestmark = pytest.mark.both_engines
 
-#: They tell the full-text table of SQLite of each row; PostgreSQL keeps tokens and index in one.
+#: Triggers that update SQLite's full-text table. PostgreSQL needs none, since it indexes the tokens in their own table.
 SEARCH_TRIGGERS = {"search_row_added", "search_row_removed", "search_row_changed"}
-#: What was judged stays as it was.
+#: Triggers that forbid changes to stored rubrics, marks and results.
 APPRAISAL_TRIGGERS = {
     f"{table}_no_{action}"
     for table in (
@@ -46,7 +46,7 @@ TRIGGERS = {
 
 
 def schema(bind) -> dict:
-    """What an inspector sees, in a form that can be compared."""
+    """Return the schema that SQLAlchemy's inspector finds, as plain data that can be compared."""
     inspector, found = inspect(bind), {}
     columns, checks = inspector.get_multi_columns(), inspector.get_multi_check_constraints()
     unique, foreign = inspector.get_multi_unique_constraints(), inspector.get_multi_foreign_keys()
@@ -72,8 +72,8 @@ def test_models_and_migrations_make_the_same_schema(context, engine):
 
 
 def test_autogenerate_finds_no_schema_changes(context):
-    """What `xiqiao db revision --autogenerate` writes for a change is then that change alone."""
-    check(directory=str(MIGRATIONS))  # ends the process where there is something
+    """Otherwise `xiqiao db revision --autogenerate` would add unrelated changes to the next migration."""
+    check(directory=str(MIGRATIONS))  # exits if it finds a difference
 
 
 def test_migrations_create_the_triggers_for_the_audit_log_and_frozen_records(context, engine):
@@ -89,7 +89,7 @@ def test_migrations_create_the_sqlite_full_text_tables(context, engine):
 
 
 def test_migrations_keep_autoincrement_on_sqlite_tables(context, engine):
-    """A later migration that builds such a table again must say so too."""
+    """A migration that rebuilds such a table must declare AUTOINCREMENT again."""
     declared = {
         name for name, table in Base.metadata.tables.items() if table.dialect_options["sqlite"]["autoincrement"]
     }
@@ -103,7 +103,7 @@ def test_every_constraint_has_a_name():
 
 
 def test_every_foreign_key_to_member_has_an_index():
-    """Ten thousand who came in with a wrong list go again: each is looked for wherever somebody can be named."""
+    """Rolling back a wrong import may delete ten thousand members, and looks each up in every table that refers to them."""
     missing = []
     for table in Base.metadata.tables.values():
         keys = [

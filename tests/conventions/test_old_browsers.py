@@ -1,10 +1,10 @@
-"""CSS and scripts keep to what Chromium 70 had: offices and phones here run such kernels for years."""
+"""CSS and scripts use only features of Chromium 70, since offices and phones keep such old browsers for years."""
 
 import re
 
 from xiqiao.config import ROOT
 
-#: What came later and breaks a rule without it; a single declaration that old kernels skip (accent-color) does no harm.
+#: Later CSS features whose absence breaks a rule. One that old browsers merely skip, such as accent-color, is harmless.
 CSS_LATER = {
     "@layer (99)": r"@layer", "@container (105)": r"@container", ":has (105)": r":has\(", ":is (88)": r":is\(",
     ":where (88)": r":where\(", "inset (87)": r"[{;\s]inset\s*:", "aspect-ratio (88)": r"aspect-ratio\s*:",
@@ -49,7 +49,7 @@ def test_css_gap_is_used_only_in_grids():
 
 
 def test_wide_screen_media_queries_do_not_apply_to_print():
-    """Safari judges the width of paper by the window that prints: its sheets would have the columns of a desktop."""
+    """Safari applies media queries to the printing window's width, so paper would get the columns of a desktop."""
     queries = re.findall(
         r"@media ([^{]*64em[^{]*|[^{]*63\.99em[^{]*)\{", "".join(path.read_text("utf-8") for path in STYLES)
     )
@@ -64,7 +64,7 @@ def test_scripts_use_no_features_that_old_browsers_lack():
 
 
 def test_vendored_scripts_use_no_syntax_that_old_browsers_lack():
-    """They may ask for later functions and do without; later syntax makes the whole file one error."""
+    """A library can test for newer functions and do without them. Newer syntax makes the whole file fail to parse."""
     syntax = {name: SCRIPT_LATER[name] for name in SYNTAX_LATER}
     found = {path: later_features(path.read_text("utf-8"), syntax) for path in (ROOT / "static/vendor").rglob("*.js")}
     assert found

@@ -1,4 +1,4 @@
-"""Regular expressions that every supported Python matches alike."""
+"""Our regular expressions must behave the same on every supported version of Python."""
 
 import ast
 import re

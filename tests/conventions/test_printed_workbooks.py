@@ -20,7 +20,7 @@ DIGIT = 7
 
 
 def printed_size(sheet):
-    """Return the largest type, in points, at which the columns fit on the pages across that the sheet allows."""
+    """Return the largest font size, in points, at which all columns fit the sheet's permitted number of pages across."""
     assert (sheet.page_setup.orientation, sheet.page_setup.paperSize) == ("landscape", 9)
     widths = [
         DIGIT * column.width for column in sheet.column_dimensions.values() for _ in range(column.min, column.max + 1)

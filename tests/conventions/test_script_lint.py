@@ -1,4 +1,4 @@
-"""`make lint` holds new scripts to its rules, and says when it cannot."""
+"""`make lint` checks new scripts with ESLint, and warns if ESLint is missing."""
 
 import os
 import shutil

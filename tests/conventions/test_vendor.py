@@ -1,4 +1,4 @@
-"""Layout, lock file and folder agree about the front-end files of others."""
+"""The layout template, `vendor.lock` and `static/vendor` name the same third-party files."""
 
 import hashlib
 import re

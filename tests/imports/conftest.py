@@ -1,4 +1,4 @@
-"""Fixtures that upload a list, and read it as the worker does."""
+"""Fixtures that upload a list, and process it as the background worker does."""
 
 from datetime import date
 

@@ -50,7 +50,7 @@ def by_name(house: Server) -> None:
 
 @pytest.fixture
 def walker(browser: Browser, house: Server, request: pytest.FixtureRequest) -> Iterator[Callable[..., BrowserUser]]:
-    """Return a function for people with a browser: `walker("feng")` is 冯月好, signed in; `walker()` a stranger."""
+    """Yield a factory of browser users. `walker("feng")` is signed in as 冯月好, and `walker()` is not signed in."""
     walkers = request.node.stash[WALKERS] = []
 
     def make(login: str | None = None, **options: Any) -> BrowserUser:
@@ -65,7 +65,7 @@ def walker(browser: Browser, house: Server, request: pytest.FixtureRequest) -> I
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Iterator[Any]:
-    """Photograph the last pages of a story that fails."""
+    """Save a screenshot of each user's last page if a test fails."""
     report = yield
     if report.when == "call" and report.failed:
         for number, person in enumerate(item.stash.get(WALKERS, [])):
@@ -82,7 +82,7 @@ def round_here(house: Server) -> None:
 
 @pytest.fixture
 def gu(walker: Callable[..., BrowserUser], house: Server, by_name: None, round_here: None) -> BrowserUser:
-    """Return the judge 顾明德 on a phone, with a sheet begun. Without HTTPS the browser offers less."""
+    """Return the judge 顾明德 on a phone, with a sheet begun. The page lacks the APIs that need HTTPS."""
     begin(house.app)
     made = walker("gu", size=PHONE).open("/sheets/1")
     made.sees("0 / 22")

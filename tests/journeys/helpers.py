@@ -1,4 +1,4 @@
-"""Options for starting Chromium, and the browsers of a story."""
+"""Options for starting Chromium, and the key under which a test keeps its browser users."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ import pytest
 
 from tests.journeys.browser_user import BrowserUser
 
-#: Browsers of a story.
 WALKERS: pytest.StashKey[list[BrowserUser]] = pytest.StashKey()
 
 ARGUMENTS = [

@@ -7,7 +7,7 @@ from tests.meetings.votes.helpers import mark
 
 @pytest.fixture
 def as_recorder(app, person):
-    """Open a request of 冯月好, for functions that make addresses or ask for her rights."""
+    """Open a request context as 冯月好, for functions that build URLs or check her permissions."""
     with app.test_request_context():
         login_user(person("feng"))
         yield
@@ -32,7 +32,7 @@ def begin(in_db):
 
 @pytest.fixture
 def recorder_of(in_db, visitor):
-    """Return a function that begins a record of 东一 with all its people marked, and returns its recorder."""
+    """Return a function that begins a record of 东一 with complete attendance, and returns its signed-in recorder."""
 
     def begin(absent=(), **more):
         in_db(lambda: mark(started("东一", **more), absent=absent))
@@ -49,5 +49,5 @@ def feng(recorder_of):
 
 @pytest.fixture
 def votes(in_db):
-    """`votes("subject")`: this column of each vote of the first record."""
+    """`votes("subject")` returns that column of each vote of the first record."""
     return lambda name: in_db(lambda: [getattr(vote, name) for vote in loaded(1).votes])

@@ -39,7 +39,7 @@ def end(place, into=None, on=None):
 
 
 def remove_halls():
-    """Turn all stations into other places, so that the undo of a merger leaves no announcement of a place behind."""
+    """Change all 党群服务站 into another kind of place, so that a merger announces no new venue that outlives its undo."""
     other_kind = next(kind for kind in PlaceKind if kind not in HALL_KINDS)
     db.session.execute(update(Place).where(Place.kind.in_(HALL_KINDS)).values(kind=other_kind))
 

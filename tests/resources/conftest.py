@@ -1,4 +1,4 @@
-"""What the tests of this feature share."""
+"""Fixtures for the tests of places, routes and lecturers."""
 
 import pytest
 
@@ -20,7 +20,7 @@ def lecturer(context):
 
 @pytest.fixture
 def new_entries(context):
-    """Return a function for the acts that were recorded since its last call."""
+    """Return a function that lists the acts which the audit log has gained since its last call."""
     seen = log_entries()
 
     def ask():

@@ -20,7 +20,7 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 
 @pytest.fixture(autouse=True)
 def seed(request: pytest.FixtureRequest) -> str:
-    """Seed `random` with the test's name. `make soak` adds a new word, which a failure shows; `SEED=word` repeats it."""
+    """Seed `random` with the test's name. `make soak` adds a random word, which a failure prints as `SEED=word`."""
     word = os.environ.get("SEED", secrets.token_hex(4)) if request.config.getoption("--soak") else ""
     print(f"SEED={word}")
     random.seed(whole := f"{request.node.name} {word}")

@@ -1,6 +1,6 @@
-"""Actions on events and records as tests mostly want them: by nobody in particular, now.
+"""Actions on events and records, with the defaults `by=None` and `at=now()`.
 
-`cancel_event(event, "台风")`; where it matters, a test says who and when: `by=account("feng"), at=moment`.
+For example: `cancel_event(event, "台风")`. Where it matters, a test passes `by=account("feng"), at=moment`.
 """
 
 from collections.abc import Callable

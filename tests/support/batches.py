@@ -1,4 +1,4 @@
-"""Batches of an import, as the head of the office treats them."""
+"""Inspect, confirm and roll back the batches of an import as the head of the office."""
 
 from tests.imports.staged import staged_rows
 from tests.support.cast import account
@@ -11,12 +11,12 @@ from xiqiao.imports.models import Batch
 
 
 def outcomes(batch: Batch) -> list[tuple[str, Action]]:
-    """Return what each row is called and what becomes of it."""
+    """Return the title and the planned action of each row."""
     return [(row.title, row.action) for row in staged_rows(batch)]
 
 
 def actions(batch: Batch) -> list[Action]:
-    """Return what becomes of each row."""
+    """Return the planned action of each row."""
     return [row.action for row in staged_rows(batch)]
 
 

@@ -1,4 +1,4 @@
-"""Which browsers are installed here; none is ever downloaded."""
+"""Find the installed browsers. None is ever downloaded."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import os
 import shutil
 import subprocess
 
-#: The headless one first: the same engine without windows, for two thirds of the processor time.
+#: The headless shell comes first. It is the same engine, and needs only two thirds of the processor time.
 NAMES = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
 WEBKIT_PACKAGES = "webkit2gtk-driver gir1.2-webkit2-4.1 python3-gi xvfb"
 WEBKIT_IN_PYTHON = "import gi; gi.require_version('Gtk', '3.0'); gi.require_version('WebKit2', '4.1')"
@@ -26,7 +26,7 @@ def firefox() -> str | None:
 
 
 def has_webkit() -> bool:
-    """Safari's engine as Debian has it: its driver, a screen that is none, and the library in the system's own Python."""
+    """Return whether Debian's WebKit is installed: its driver, a virtual screen, and bindings for the system's Python."""
     if not (shutil.which("WebKitWebDriver") and shutil.which("Xvfb")):
         return False
     return (

@@ -1,4 +1,4 @@
-"""Rows by their values; people and units of the demonstration by the names that its readers know."""
+"""Look up rows by their values, and the demo's people and units by login or name."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 
 T = TypeVar("T")
-#: Built once, since tests ask them some thousand times.
+#: These statements are built once, since tests run them thousands of times.
 UNIT = select(Unit).where(Unit.short_name == bindparam("name"))
 ACCOUNT = select(Account).where(Account.login == bindparam("login")).options(joinedload(Account.unit))
 
@@ -37,7 +37,7 @@ def account(login: str) -> Account:
 
 
 def person(login: str) -> Account:
-    """Return the account as rules see it: with its unit and the grants that it holds today."""
+    """Return the account with its unit and today's grants loaded, as permission checks need it."""
     return with_grants(only(db.session.scalars(ACCOUNT, {"login": login}), f"account {login}"), today())
 
 
@@ -46,6 +46,6 @@ def unit(short_name: str) -> Unit:
 
 
 def member(name: str) -> Member:
-    """Return a member of the cast with the branch, which rules need."""
+    """Return a member of the cast with the branch loaded, as permission checks need it."""
     named = select(Member).where(Member.name == name).options(joinedload(Member.branch))
     return only(db.session.scalars(named), f"member {name}")

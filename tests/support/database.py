@@ -1,4 +1,4 @@
-"""Access of tests to the database, beside the pages."""
+"""Read and write the database between the requests of a test."""
 
 import hashlib
 from collections.abc import Callable
@@ -16,7 +16,7 @@ T = TypeVar("T")
 
 
 class InDatabase:
-    """Application contexts whose changes are committed: `with in_db:`, or `in_db(act)` for what `act` returns."""
+    """Application context that commits at its end. Use `with in_db:`, or `in_db(act)`, which returns the result."""
 
     def __init__(self, app: Intranet) -> None:
         self.app = app
@@ -54,7 +54,7 @@ def stored_rows() -> dict[str, list[str]]:
     return rows
 
 
-#: The full-text table of SQLite and the tables it keeps for itself: no model can declare what only one engine has.
+#: SQLite's full-text table and its internal tables. They have no models, since PostgreSQL lacks them.
 SEARCH_TABLES = {"search_text", *(f"search_text_{part}" for part in ("data", "idx", "docsize", "config"))}
 
 

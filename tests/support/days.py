@@ -17,7 +17,7 @@ def soon(days: int = 20) -> date:
 
 
 def set_age(path: Path, age: timedelta) -> None:
-    """Date a file this long before now."""
+    """Set a file's modification time to `age` before now."""
     wanted = (clock.now() - age).timestamp()
     os.utime(path, (wanted, wanted))
     shift = path.stat().st_mtime - wanted  # libfaketime shifts the times that are read, but not those that are set
@@ -25,7 +25,7 @@ def set_age(path: Path, age: timedelta) -> None:
 
 
 def stop_clock(monkeypatch, moment: datetime) -> None:
-    """Let the program's clock stand still at this moment. Cookies, locks and browsers keep the time of the run."""
+    """Freeze the program's clock at this moment. Cookies, locks and browsers keep the time of the run."""
 
     class Stopped(datetime):
         @classmethod

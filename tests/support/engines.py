@@ -1,8 +1,8 @@
-"""Databases for tests: a migrated template with the cast in it, copied for each test, on both engines.
+"""Databases for tests, on both engines. Each test gets a copy of a migrated template that contains the cast.
 
-The application itself stands through a whole run, one an engine; what lies under it is laid anew for each test.
+A process keeps one application for each engine. Only its database and instance folder are reset between tests.
 
-PostgreSQL is a server of the run's own (`postgresql.py`), or the one that TEST_DATABASE_URL names.
+The run starts its own PostgreSQL server (`postgresql.py`), unless TEST_DATABASE_URL names one.
 """
 
 from __future__ import annotations
@@ -49,7 +49,7 @@ from xiqiao.operations.installation import Installation
 from xiqiao.operations.schema import migrate
 
 ENGINES = ("sqlite", "postgresql")
-#: The variable by which a test run tells its processes the folder that they share.
+#: Name of the environment variable that passes the run's shared folder to its processes.
 SHARED = "XIQIAO_TESTS"
 
 
@@ -62,7 +62,7 @@ def scratch() -> Path:
     return Path(os.environ[SHARED])
 
 
-#: Wait until the run closes the input, then stop PostgreSQL and remove the folder. During initdb its id is negative.
+#: Script that waits for the end of its input, stops PostgreSQL and removes the folder. During initdb the pid is negative.
 CLEAR = """cat
 if read -r server < "$0/server/postmaster.pid"; then kill -QUIT "${server#-}"; sleep 1; fi
 rm -rf "$0"
@@ -81,7 +81,7 @@ def clear_afterwards(folder: Path) -> None:
 
 
 def once(name: str, make: Callable[[], Any]) -> Any:
-    """Return the result of `make`, which only the first process to ask calls. It must fit into JSON."""
+    """Call `make` once in the whole run, and return its result to every process. The result must be JSON data."""
     kept = scratch() / f"{name}.json"
     with kept.with_suffix(".lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
@@ -91,17 +91,17 @@ def once(name: str, make: Callable[[], Any]) -> Any:
 
 
 def new_settings(database_url: str = "") -> Settings:
-    """Settings of an installation of its own, in a fresh instance folder."""
+    """Return the settings of a new installation with an empty instance folder."""
     instance = Path(tempfile.mkdtemp(dir=scratch()))
     return Settings(instance=instance, secret_key="k" * 48, database_url=database_url)
 
 
-#: What templates are compiled with.
+#: Part of the cache key of compiled templates: Jinja's version and our configuration of it.
 COMPILER = version("jinja2"), (ROOT / "xiqiao/core/http/templates.py").read_text("utf-8")
 
 
 class CompiledTemplates(FileSystemBytecodeCache):
-    """Cache of compiled templates that outlives the run: to compile all takes three seconds."""
+    """Cache of compiled templates that is kept between runs, since compiling all takes three seconds."""
 
     def get_bucket(self, environment: Any, name: str, filename: str | None, source: str) -> Any:
         filters = [(key, getattr(value, "jinja_pass_arg", None)) for key, value in sorted(environment.filters.items())]
@@ -145,7 +145,7 @@ def test_app(settings: Settings) -> Intranet:
     return app
 
 
-#: Instance folders whose database has changed since it was laid. New sessions do not count.
+#: Instance folders whose database has changed since its last reset. New sign-in sessions do not count.
 written: set[Path] = set()
 WRITING = re.compile(r"\s*(INSERT INTO|UPDATE|DELETE FROM) (?!account_session\b)", re.IGNORECASE)
 
@@ -158,7 +158,7 @@ def note_writing(instance: Path, _connection, _cursor, statement, *_) -> None:
 def refuse_what_postgresql_refuses(_connection, _cursor, statement, _parameters, context, _many) -> None:
     """Refuse on SQLite, too: NUL characters, numbers beyond four bytes, text longer than its column."""
     compiled = context.compiled
-    if compiled is None or "is_checked" in context.__dict__:  # many rows come in several parts, each with all of them
+    if compiled is None or "is_checked" in context.__dict__:  # each part of a bulk insert has all its rows
         return
     context.is_checked = True
     is_writing = context.isinsert or context.isupdate
@@ -193,14 +193,14 @@ def sqlite_template() -> Path:
         for former in kept.parent.glob("*.sqlite"):
             former.unlink(missing_ok=True)
         shutil.copy(template, part := kept.with_name(uuid4().hex))
-        part.rename(kept)  # whole, or not there
+        part.rename(kept)  # atomic, so that no other run reads half a file
         return str(template)
 
     return Path(once("sqlite", make))
 
 
 def leave_room(template: Path) -> None:
-    """Add free pages: connections that stay open cannot read a file that has grown (`in_place.py`)."""
+    """Add free pages to the file, because open connections cannot read a file that has grown (`in_place.py`)."""
     with closing(sqlite3.connect(template)) as connection:
         connection.executescript("CREATE TABLE room (x); INSERT INTO room VALUES (zeroblob(400000)); DROP TABLE room")
 
@@ -213,13 +213,13 @@ def postgresql_template() -> str:
 
 def built(settings: Settings) -> Settings:
     app = test_app(settings)
-    # Before the start, so that a template that is kept holds nothing from the future of the next run.
+    # The template is kept for later runs, so its timestamps must lie before the start of their clock.
     with time_machine.travel(START - timedelta(minutes=5)), app.app_context():
         migrate()
         install(now())
         installation = db.session.get_one(Installation, 1)
-        installation.created_at = now().replace(2000)  # tests tell of years gone by
-        installation.demo = False  # they see the pages of a real installation, also from other computers
+        installation.created_at = now().replace(2000)  # some tests create data of earlier years
+        installation.demo = False  # so that tests get the pages of a real installation, from any address
         db.session.commit()
         db.engine.dispose()
     return settings
@@ -237,7 +237,7 @@ def fresh(engine: str) -> Settings:
 
 @cache
 def standing(engine: str) -> Intranet:
-    """Return the application that most tests of this process share: making one takes longer than most tests."""
+    """Return the application that most tests of this process share. Creating one takes longer than most tests."""
     return test_app(fresh(engine))
 
 
@@ -259,7 +259,10 @@ def renewed(engine: str) -> Settings:
 
 
 def emptied(settings: Settings, content: Path | None) -> bool:
-    """Leave nothing but this SQLite database in the folder and return True; or remove the folder and return False."""
+    """Overwrite the SQLite database with `content`, delete all other files, and return True.
+
+    If the database cannot be overwritten in place, remove the whole folder and return False.
+    """
     if content and overwrite(db.engine, settings.sqlite_path, content):
         for path in settings.instance.iterdir():
             if not path.name.startswith(settings.sqlite_path.name):
@@ -273,7 +276,7 @@ def emptied(settings: Settings, content: Path | None) -> bool:
 
 @dataclass(frozen=True)
 class Kept:
-    """An installation as it once stood: its folder, and on PostgreSQL its database by name."""
+    """Snapshot of an installation: a copy of its folder, and on PostgreSQL the name of a copy of its database."""
 
     instance: Path
     database: str
@@ -289,7 +292,7 @@ def keep(settings: Settings) -> Kept:
 
 
 def lay(kept: Kept, settings: Settings) -> None:
-    """Restore a copy into this installation. Nobody may read or write."""
+    """Restore a snapshot into this installation. No transaction may be open."""
     written.add(settings.instance)
     database = settings.sqlite_path.name
     is_there = emptied(settings, kept.instance / database if settings.is_sqlite else None)
@@ -322,7 +325,7 @@ def migrated() -> Settings:
 
 @contextmanager
 def borrowed(engine: str) -> Iterator[Intranet]:
-    """Lend the standing application, and restore its configuration afterwards."""
+    """Yield the shared application of `standing`, and restore its configuration afterwards."""
     app = standing(engine)
     config = dict(app.config)
     try:
@@ -360,7 +363,7 @@ def _shared_app(engine: str, *, public: bool) -> Intranet:
 
 @contextmanager
 def served(installation: Settings, *, public: bool = False) -> Iterator[Intranet]:
-    """Move an installation under an application that tests share, and delete it afterwards.
+    """Yield a shared application that serves this installation, and delete the installation afterwards.
 
     It is cheaper than `running`, but the test may add no routes, and must take the settings from the application.
     Calls cannot be nested.
@@ -373,7 +376,7 @@ def served(installation: Settings, *, public: bool = False) -> Iterator[Intranet
             names = name_of_database(installation), name_of_database(settings)
             connection.execute(text('ALTER DATABASE "{}" RENAME TO "{}"'.format(*names)))
     written.add(settings.instance)  # `told_once` must not take it for the cast
-    cached_results.clear()  # their keys hold the address of the database, which is the same each time
+    cached_results.clear()  # cache keys contain the database's URL, which is the same each time
     try:
         with patch.dict(app.config), patch.dict(app.extensions):
             yield app
@@ -408,14 +411,14 @@ def cluster() -> URL:
 
 @cache
 def administration() -> Engine:
-    """Return the engine that creates databases. Its connection is kept."""
+    """Return the engine that creates and drops databases. Its connection stays open."""
     url = cluster().set(drivername="postgresql+psycopg")
     return create_engine(url, isolation_level="AUTOCOMMIT", client_encoding="utf8")
 
 
 def create_database(name: str, template: str = "template0") -> str:
     with administration().connect() as connection:
-        # Copied as files, past the log: nobody will ever recover it. Before version 15 that is the only way.
+        # FILE_COPY skips the write-ahead log, which no test database needs. Versions before 15 always copy files.
         strategy = "STRATEGY FILE_COPY" if connection.dialect.server_version_info >= (15,) else ""
         connection.execute(text(f'CREATE DATABASE "{name}" TEMPLATE "{template}" ENCODING UTF8 {strategy}'))
     return cluster().set(database=name).render_as_string(hide_password=False)

@@ -1,4 +1,4 @@
-"""Child processes that are copies of the test process. A new one would need seconds to import the program."""
+"""Fork the test process. A newly started process would need seconds to import the program."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ from xiqiao.core.db import db
 
 
 def forked(act: Callable[[], object], said: Path = Path(os.devnull)) -> BaseProcess:
-    """Run the action in a child process, which prints to the file, if one is named.
+    """Run the action in a child process, whose output goes to the file `said`.
 
-    It has a process group and database connections of its own, since none may be shared.
+    The child gets its own process group. It opens new database connections, since processes cannot share them.
     """
     if has_app_context():
         db.session.rollback()
@@ -34,7 +34,7 @@ def forked(act: Callable[[], object], said: Path = Path(os.devnull)) -> BaseProc
         act()
 
     process = get_context("fork").Process(target=begin)
-    with catch_warnings(action="ignore", category=DeprecationWarning):  # of threads, such as pytest-xdist has
+    with catch_warnings(action="ignore", category=DeprecationWarning):  # forking warns of xdist's threads
         process.start()
     return process
 

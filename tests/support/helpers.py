@@ -11,7 +11,7 @@ from pathlib import Path
 READ_AT_START = frozenset(sys.modules)
 
 LONG = ("tests/journeys/", "tests/readers/", "tests/soak/", "tests/launch/test_launch.py")
-#: Signs that the tests of a file start other processes.
+#: Names whose use shows that the tests of a file start other processes.
 STARTS_PROCESSES = re.compile(r"\b(subprocess|forked|killed_while|office_suite|programs_started)\b")
 #: Thresholds of the garbage collector. With Python's defaults, collecting takes a twentieth of a run. The last two
 #: stay low, because only a full collection frees the application of a finished test.
@@ -19,7 +19,7 @@ SELDOM = (100_000, 1, 1)
 
 
 def cases(table: str) -> list[list[str]]:
-    """Return the cells of a table of words: a case on each line, with | between its cells."""
+    """Split a text into test cases: one on each line, with | between its cells."""
     return [[cell.strip() for cell in line.split("|")] for line in table.strip().splitlines()]
 
 

@@ -1,8 +1,8 @@
-"""Another content for a SQLite database whose connections stay: beginning one reads the whole schema, which takes longer
-than what most tests ask.
+"""Replace the content of a SQLite database while its connections stay open.
 
-A checkpoint empties the log beside the file, and each connection then forgets what it knew of rows. So the file can be
-written anew while nobody reads or writes, if the schema is still the one that the connections know.
+A new connection reads the whole schema, which takes longer than the queries of most tests. A checkpoint empties the
+write-ahead log, and makes each connection drop its cached rows. The file can then be overwritten, provided that no
+transaction is open and the schema is unchanged.
 """
 
 from __future__ import annotations
@@ -13,14 +13,14 @@ from typing import Any
 
 from xiqiao.core.locking.transactions import reading
 
-#: The files that are written to, by their paths. To close one would take the locks from the connections of this process.
+#: Open file descriptors by path. Closing one would release the locks of all SQLite connections of this process.
 _open_files: dict[Path, int] = {}
-#: Those that another process wrote too: written anew in place, they were found damaged after it had ended.
+#: Databases that another process has also written. Overwriting these in place has corrupted them.
 shared: set[Path] = set()
 
 
 def overwrite(engine: Any, path: Path, content: Path) -> bool:
-    """Copy a database file over that of the engine. Return False if it has to be made anew."""
+    """Copy `content` over the engine's database file. Return False if the caller must create the file again instead."""
     is_alone = path not in shared and not engine.pool.checkedout()
     if is_alone and _is_as_opened(path) and _is_written(engine, path, content.read_bytes()):
         return True
@@ -50,7 +50,7 @@ def _is_written(engine: Any, path: Path, new: bytes) -> bool:
             return False
         os.pwrite(_open_files[path], new, 0)
         os.ftruncate(_open_files[path], len(new))
-        # Who made the checkpoint would take what it knows for what still holds; so another writes.
+        # The connection that made the checkpoint would keep its cache. A write by another connection invalidates it.
         writer.execute(f"PRAGMA user_version = {int.from_bytes(new[60:64], 'big')}")
     except engine.dialect.dbapi.DatabaseError:
         return False

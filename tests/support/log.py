@@ -26,5 +26,5 @@ def logged(*acts: str, about=None) -> list[str]:
 
 
 def logged_facts(*acts: str) -> list[tuple]:
-    """Return the actor and the facts, in the order of their names, of each of these entries."""
+    """Return a tuple for each of these entries: its actor, and then its facts in the order of their keys."""
     return [(entry.actor_name, *entry.facts.values()) for entry in log_entries(*acts)]

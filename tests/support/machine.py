@@ -15,7 +15,7 @@ import psutil
 PATIENCE = 300
 #: Bytes that one worker needs, with its browser and its share of PostgreSQL.
 WORKER_MEMORY = 1_800_000_000
-#: More would gain little: each imports all tests, and all share the 100 connections of one PostgreSQL.
+#: More workers would gain little: each imports all tests, and they share the 100 connections of one PostgreSQL.
 MOST_WORKERS = 8
 #: Free bytes that `SHARED_MEMORY` needs to hold a run's files. Docker gives it 64 MB.
 SCRATCH_ROOM = 2_000_000_000
@@ -66,7 +66,7 @@ def _limit(folder: Path, *names: str) -> float:
 
 
 def scratch_parent() -> Path | None:
-    """Return the folder in memory if a run's files fit there beside its workers; None stands for the usual one."""
+    """Return /dev/shm if memory suffices for the run's files and workers. None means the usual temporary folder."""
     has_room = os.access(SHARED_MEMORY, os.W_OK) and shutil.disk_usage(SHARED_MEMORY).free >= SCRATCH_ROOM
     has_memory = usable_memory() >= worker_count() * WORKER_MEMORY + SCRATCH_ROOM
     return SHARED_MEMORY if has_room and has_memory else None

@@ -1,4 +1,4 @@
-"""Our documents in a real office program: LibreOffice opens them, counts their formulas and lays out their pages."""
+"""Open our documents in LibreOffice, to calculate their formulas and lay out their pages."""
 
 from __future__ import annotations
 
@@ -62,5 +62,5 @@ def text_of(pdf: bytes, mode: str = "-layout") -> str:
 
 
 def sheets_of(pdf: bytes) -> list[str]:
-    """Return the text of each sheet, without blanks."""
+    """Return the text of each page of a PDF, without white space."""
     return ["".join(sheet.split()) for sheet in text_of(pdf, "-raw").split("\f")[:-1]]

@@ -1,6 +1,6 @@
-"""Truth tables of policies: rows the rules, columns the cast, cells written by hand.
+"""Check permissions against hand-written tables, with a row for each permission and a column for each login.
 
-`o` may; `.` may not. A table is checked cell by cell against the very functions that views and templates ask.
+`o` means allowed, and `.` refused. Each cell is checked with the same function that views and templates call.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ def cells(table: str) -> list[tuple[str, str, bool]]:
 
 
 def check(table: str, things: dict[str, Callable[[], tuple[Any, ...]]], person: Callable[[str], Any]) -> None:
-    """Ask every cell. A label is `rule` or `rule@thing`; `things` makes the arguments of the latter."""
+    """Check every cell. A row's label is `rule` or `rule@thing`, where `things[thing]()` returns the rule's arguments."""
     wrong, people = [], cache(person)
     for label, row in groupby(cells(table), key=itemgetter(0)):
         name, _, thing = label.partition("@")

@@ -17,7 +17,7 @@ from tests.support.machine import PATIENCE, may_change_user, may_give_files_away
 MISSING = "没有 PostgreSQL，这部分测试没有运行。安装：apt-get install postgresql"
 NO_RIGHT = "PostgreSQL must run as another user than root, which needs CAP_CHOWN, DAC_OVERRIDE, SETUID and SETGID"
 
-#: Nothing here outlives the run, so little has to reach a disk; our own transactions ask for synchronous commits.
+#: The data ends with the run, so little needs to reach the disk. The program itself still asks for synchronous commits.
 OPTIONS = (
     "synchronous_commit=off",
     "full_page_writes=off",
@@ -36,7 +36,7 @@ def programs() -> Path | None:
 
 
 def start(folder: Path) -> str:
-    """Start a server whose data and socket are in this folder, which must not exist yet; gives its address."""
+    """Start a server and return its URL. Its data and socket go into this folder, which must not exist yet."""
     if programs() is None or (owner() and not (may_give_files_away() and may_change_user())):
         (pytest.fail if os.environ.get("CI") == "true" else pytest.skip)(NO_RIGHT if programs() else MISSING)
     folder.mkdir(0o700)
@@ -63,7 +63,7 @@ def call(program: str, folder: Path, *arguments: str) -> None:
 
 
 def owner() -> str | None:
-    """Return the account under which the server runs, if the tests run as root: it refuses to be root."""
+    """Return the user for the server if the tests run as root, since PostgreSQL refuses to run as root. Else None."""
     if os.geteuid() != 0:
         return None
     return "postgres" if any(each.pw_name == "postgres" for each in pwd.getpwall()) else "nobody"

@@ -1,7 +1,7 @@
-"""The two programs that read what strangers made, a workbook or a Word template, answer within the process of the tests.
+"""Run the scripts that read workbooks and fill Word templates inside the test process, instead of in subprocesses.
 
-Started anew for each file, Python and the libraries take a fifth of a second, thirty times what the file does. Tests of
-what is stopped there start them: `pytest.mark.usefixtures("programs_started")`.
+Starting Python and its libraries takes a fifth of a second, thirty times as long as the work itself. A test of the
+subprocesses' limits starts them with `pytest.mark.usefixtures("programs_started")`.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""What `make bench` measures with."""
+"""The measuring tools of `make bench`."""
 
 import pytest
 from sqlalchemy import select, text

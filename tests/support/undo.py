@@ -27,7 +27,7 @@ def assert_undo_restores(
     undo: Callable[[Answer], object] | None = None,
     kept: Collection[str] = (),
 ) -> None:
-    """Do an act through its page, take it back at once, and compare all tables but the log and the counters.
+    """Do an act through its page, undo it at once, and compare all tables except the audit log and the counters.
 
     `function` is the one that calls `remembered` or `undoable`, with its module: "organisation.views.move". `act`
     sends the form. `undo` gets the page that follows, and by default uses the link of `undoable` there. `kept` names

@@ -1,7 +1,7 @@
-"""A person with a browser, for tests: opens pages, fills the form it found, submits, and inspects every answer.
+"""Test client that acts like a person with a browser: it opens pages, and fills in and submits their forms.
 
-Any page without exactly one h1, with a wrong title, duplicate ids, an unlabelled control, inline code or English left
-over fails the test that opened it, whichever that was.
+It also inspects every page that it receives. The test fails if a page does not have exactly one h1, or if it has a
+wrong title, duplicate ids, an unlabelled control, inline code or untranslated English.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ class Document:
         self._textarea: dict[str, Any] | None = None
         if html.strip():
             parser = HTMLParser(target=self, encoding="utf-8")
-            parser.feed(html.replace("\r", "&#13;").encode())  # it would leave out what a line of a form ends with
+            parser.feed(html.replace("\r", "&#13;").encode())  # the parser would drop carriage returns
             parser.close()
 
     def start(self, tag: str, given: Mapping[str, str]) -> None:
@@ -105,7 +105,7 @@ class Document:
             self.texts.setdefault(self.open[-1], []).append(data)
 
     def close(self) -> None:
-        """The parser asks for it."""
+        """Do nothing. lxml requires this method of a parser target."""
 
     def text(self, tag: str) -> str:
         return "".join(self.texts.get(tag, [])).strip()
@@ -128,7 +128,7 @@ class Answer:
 
     @property
     def words(self) -> str:
-        """Return all text of the page below its head, each part separated by a space."""
+        """Return the text of the page's `<main>`, with single spaces in place of tags and white space."""
         main = self.html.partition('id="main" tabindex="-1">')[2].partition("</main>")[0]
         return " ".join(re.sub(r"<[^>]+>", " ", main).split())
 
@@ -139,14 +139,14 @@ class Answer:
         return f"<{self.status} {self.location or (self.words or self.html)[:1500]}>"
 
     def form(self, action: str) -> dict[str, Any]:
-        """Return the form with this action; if a filter has the same one, the form that is posted."""
+        """Return the form with this action. If a GET form has the same action, the POST form is preferred."""
         for form in sorted(self.document.forms, key=lambda form: form["method"] != "post"):
             if form["action"] == action:
                 return form
         raise AssertionError(f"no form posts to {action}: {[form['action'] for form in self.document.forms]}")
 
     def first_choice(self, name: str) -> str:
-        """Return the first value that a person may choose in this list."""
+        """Return the first option of this `<select>` that has a value."""
         inside = re.search(rf'<select[^>]* name="{name}".*?</select>', self.html, re.DOTALL)
         assert inside, f"no select called {name}"
         return next(filter(None, re.findall(r'<option[^>]* value="([^"]*)"', inside[0])))
@@ -158,7 +158,7 @@ def links_on(page: Answer, prefix: str = "") -> list[str]:
 
 
 WHO = select(Account.id, Account.public_id).where(Account.login == bindparam("login"))
-#: A session as most people have it.
+#: Statement that inserts an ordinary sign-in session.
 SIGNED_IN = insert(Session.__table__).values(
     idle_seconds=1800, is_remembered=False, device="Windows 电脑，Chrome 内核浏览器"
 )
@@ -195,9 +195,9 @@ class Visitor:
         return {**HTMX, "X-Drawn-For": self.public_id} if htmx else {}
 
     def submit(self, page: Answer, action: str, htmx: bool = False, status: int | None = None, **values: Any) -> Answer:
-        """Fill the form that the page holds and press its button; a value of None removes a field.
+        """Fill in the page's form with this action, and submit it. A value of None removes a field.
 
-        Each call sends a new form. With the `form_key` of an earlier page it sends the same one again.
+        Each call has a new idempotency key. To send the same form twice, pass the `form_key` of the earlier page.
         """
         fields = {**page.form(action)["fields"], "form_key": secrets.token_hex(8), **values}
         fields = {name: value for name, value in fields.items() if value is not None}
@@ -211,12 +211,12 @@ class Visitor:
     ) -> Answer:
         """Open a page, fill in its form and send it.
 
-        `action`: the form's, if it is not the path of the page. `status`: what the answer must have; None: any.
+        Pass `action` if the form does not post to the page's own path. `status` is the expected one; None accepts any.
         """
         return self.submit(self.open(path), action or path, htmx, status, **values)
 
     def post(self, path: str, htmx: bool = False, status: int | None = None, **values: Any) -> Answer:
-        """A post with a valid token but no page behind it: what a script or an attacker would send."""
+        """Post these values with a valid CSRF token without opening a page, as a script or an attacker would."""
         fields = {"csrf_token": self.token(), "drawn_for": self.public_id, **values}
         answer = Answer(self.client.post(path, data=fields, headers=self.headers(htmx)))
         if status is not None:
@@ -273,14 +273,14 @@ def inspect(answer: Answer) -> None:
     for form in document.forms:
         if form["method"].lower() == "post":
             assert "csrf_token" in form["fields"], f"no token in the form to {form['action']}"
-            offers = form["choices"] if answer.status == 200 else {}  # what cannot be chosen is refused in words
+            offers = form["choices"] if answer.status == 200 else {}  # a refused form explains a missing choice
             unseen = [name for name, offered in offers.items() if is_sent_unseen(offered)]
             assert not unseen, f"the first of several is sent though nobody chose it (ChosenField): {unseen}"
 
 
 def is_sent_unseen(offered: list[tuple[str, bool]]) -> bool:
-    """Return whether a browser sends the first of these options though nobody chose it.
+    """Return whether a browser would send the first option of a `<select>`, although nobody chose it.
 
-    `offered`: value and whether it is chosen.
+    `offered` has each option's value, and whether it is selected.
     """
     return len(offered) > 1 and offered[0][0] not in ("", "0") and not any(is_chosen for _, is_chosen in offered)

@@ -22,7 +22,7 @@ def written(round_: Round, name: str = "样例甲", without: str = "") -> Sample
 
 
 def tried(sample: Sample, login: str, entries: dict[str, str] | None = None) -> None:
-    """Hand in a judge's try, with the reference marks except for `entries`."""
+    """Submit a judge's practice sheet. It has the reference marks, unless `entries` replaces them."""
     round_ = loaded(sample.round_id)
     marks = {
         indicator(round_, number).id: MarkEntry(entry, "现场看到" if number == "1" else "")

@@ -57,7 +57,7 @@ MINUTE = "纪要〔2026〕5号"
 DECIDED = soon(21)
 #: What the judges give for indicator 3: 东一 five stars, 东二 four, 西一 three.
 POINTS = {"东一": ["30", "29", "28", "30", "10"], "东二": ["20"] * 5, "西一": ["5"] * 5}
-#: Two stations that nothing tells apart, and a round with one place for them at the top.
+#: Marks that tie two stations at the top, and rules that have only one place there.
 EQUAL = {"东一": ["20"] * 5, "东二": ["20"] * 5, "西一": ["5"] * 5}
 ONE_OF_FIVE = RoundRules(stars=(Star(5, Decimal(80), 1), Star(4, Decimal(75)), Star(3, Decimal(70))))
 
@@ -73,7 +73,7 @@ def scored(points, **more) -> tuple[Round, list[Station]]:
 
 @told_once(at_hand, FIGURES)
 def closed(points=None, rules=RULES, **more) -> tuple[Round, list[Station]]:
-    """Scoring is over, the results stand."""
+    """Return a round whose scoring has closed and whose results are computed."""
     round_, stations = scored(points or POINTS, **more)
     round_.rules = rules
     moved_to(round_, Stage.DELIBERATING)
@@ -99,7 +99,7 @@ def adjustment(kind=AdjustmentKind.MALUS, points="2", reason="安全隐患", min
 
 
 def signed(round_: Round, at=None) -> None:
-    """Prepared by the office, confirmed by the verifier."""
+    """Let the office prepare the round's next sign-off, and the verifier confirm it."""
     at = at or now()
     prepare_sign_off(round_, "纪要〔2026〕3号", today() if at <= now() else at.date(), by=person("lin"), at=at)
     confirm_sign_off(round_, last_sign_off(round_, step_to_sign(round_)).id, by=person("wu"), at=at)
@@ -107,7 +107,7 @@ def signed(round_: Round, at=None) -> None:
 
 @told_once(at_hand, FIGURES)
 def announced(points=None, days=None, **more) -> tuple[Round, list[Station]]:
-    """公示."""
+    """Return a round in its 公示."""
     round_, stations = decided(points, **more)
     round_.days = days or round_.days
     signed(round_)
@@ -117,7 +117,7 @@ def announced(points=None, days=None, **more) -> tuple[Round, list[Station]]:
 
 
 def contested() -> Round:
-    """公示 with an objection, a bonus that the meeting gave, and results computed again with it."""
+    """Return a round in its 公示 with an objection, and with results that were recomputed after a bonus."""
     round_, (first, *_) = announced()
     receive_objection(round_, ObjectionFacts(first, "何秀芳", "党员作用分数偏低", today()), **office())
     bonus = adjustment(AdjustmentKind.BONUS, "1", "创新做法", "纪要〔2026〕4号")
@@ -130,7 +130,7 @@ def contested() -> Round:
 
 @told_once(at_hand, FIGURES)
 def concluded(points=None, **more) -> tuple[Round, list[Station]]:
-    """定级."""
+    """Return a round that has reached 定级."""
     round_, stations = announced(points, **more)
     conclude(round_)
     db.session.commit()
@@ -222,7 +222,7 @@ def amended(station: Station, star: int, day, reason="复议") -> None:
 
 
 def change(station: Station, kind, after=0, **more):
-    """Enter a change of a star, `after` so many days since the 定级."""
+    """Enter a change of a star, `after` days after the 定级."""
     facts = {"since": DECIDED + timedelta(days=after), "reason": "年度复核", "minute": MINUTE, **more}
     at = now() + timedelta(days=21 + after)
     return change_star(station, kind, **facts, drawn_from=present_record(station).version, **office(at=at))

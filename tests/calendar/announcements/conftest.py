@@ -17,7 +17,7 @@ def app(request, app):
 
 @pytest.fixture
 def phone_of(visitor):
-    """Return a function for a browser that remembers the cards of these members."""
+    """Return a function that creates a browser which remembers the cards of the named members."""
 
     def make(*names):
         phone = visitor()

@@ -15,5 +15,5 @@ def address(context):
 
 @pytest.fixture
 def kept(context):
-    """An event that stands in the feed, and wants replies."""
+    """Return the id of an event that is in the feed and asks for replies."""
     return published(wants_reply=True, title="学习会", contact="冯月好", contact_phone="13800001012").id

@@ -14,7 +14,7 @@ from xiqiao.calendar.feeds.ical import FeedEvent, FeedStatus, render_feed
 from xiqiao.calendar.models import Theme
 from xiqiao.core.clock import SHANGHAI, now
 
-#: Composed for the project's design notes; `expected.csv` says which fault each has and what seven parsers did with it.
+#: Folder of faulty feeds, written for this project. `expected.csv` names each fault, and how seven parsers handled it.
 SEEDED = Path(__file__).parents[1].joinpath("ics")
 WRITTEN = datetime(2026, 11, 1, tzinfo=UTC)
 NAME = "西樵镇主题党日（样例）"
@@ -59,7 +59,7 @@ LOGIN, NAME = "hebo", "何炳坤"
 
 
 def subscribed(kind, login=LOGIN, unit=None, about=None):
-    """Make a feed of this person's, as the page does."""
+    """Create a feed for this person, as the page does."""
     theme = about and one(Theme, name=about)
     return make_feed(kind, unit=unit and cast.unit(unit), theme=theme, by=account(login), at=now())
 

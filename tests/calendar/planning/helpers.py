@@ -1,4 +1,4 @@
-"""The day, address and boxes of the pages of planning."""
+"""A day, a URL and a reader of checkboxes for the tests of the planning pages."""
 
 from tests.calendar.helpers import week_without_holiday
 

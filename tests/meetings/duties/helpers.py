@@ -42,7 +42,7 @@ def enable(*names, on=date(YEAR, 1, 1)):
 
 
 def begin(on):
-    """Turn the demonstration into an office that began to use the system on that day."""
+    """Turn the demo into a real installation that began to use the system on that day."""
     installation = db.session.get_one(Installation, 1)
     installation.demo, installation.created_at = False, at(on)
     db.session.commit()

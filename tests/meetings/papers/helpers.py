@@ -24,7 +24,7 @@ ELECTION = {"candidates": LOST, "sentence": "当选 0 人，未通过。"}
 
 
 def varied(key="", item=(), vote=(), **more) -> Record:
-    """Return the example with changes of its first item, its first vote and the rest."""
+    """Return the example record. `item` and `vote` update its first item and vote, and `more` its other content."""
     content = example_record("样例").content | {"kinds": [{"key": key, "name": "样例"}]} | deepcopy(more)
     for rows, changes in ((content["agenda"], item), (content["votes"], vote)):
         if changes:
@@ -48,7 +48,7 @@ def awkward(**vote) -> Record:
 
 
 def read(*papers) -> str:
-    """Return all that is printed, a block a line."""
+    """Return the printed text of these papers, with one line for each block."""
     lines = []
     for paper in papers:
         lines.append(f"# {paper.title} ({paper.mark or 'no mark'}, letter: {paper.is_letter}, copies: {paper.copies})")
@@ -76,7 +76,7 @@ def rows_in(answer):
 
 
 def sheets_in(answer, year):
-    """Return all sheets of a workbook, a row a line. The year is written YEAR, and the present day TODAY."""
+    """Return all sheets of a workbook, with one line for each row. The year is written YEAR, and the present day TODAY."""
     lines = []
     for sheet in load_workbook(io.BytesIO(answer.data)):
         lines.append(f"# {sheet.title}")

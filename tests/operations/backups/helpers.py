@@ -30,7 +30,7 @@ class BackupDisk:
 
 
 def mounted_disk(app, folder: Path, monkeypatch) -> BackupDisk:
-    """Make the folder the application's backup folder, and let it behave as another disk."""
+    """Make the folder the application's backup folder, and make it behave like a separate disk."""
     disk = BackupDisk(folder)
     folder.mkdir()
     app.config["SETTINGS"] = replace(app.config["SETTINGS"], backup_folder=str(folder))
