@@ -50,7 +50,10 @@ _ROOM = re.compile(
 
 
 def blocks_of(text: str, *, has_room: bool = True) -> list[Block]:
-    """Return the paragraphs, lists and tables of a text, and its room to write if it `has_room`."""
+    """Parse text with formatting tags such as [粗] and [表格] into paragraphs, lists and tables for printing.
+
+    With `has_room`, blank space for handwriting is kept, as a `Gap` for each line. Other empty lines are dropped.
+    """
     blocks: list[Block] = []
     for number, part in enumerate(WHOLE_TABLE.split(text)):  # every second part is a captured table
         blocks += _table(part, has_room) if number % 2 else _paragraphs(with_marked_room(part) if has_room else part)
@@ -59,7 +62,10 @@ def blocks_of(text: str, *, has_room: bool = True) -> list[Block]:
 
 
 def with_marked_room(text: str) -> str:
-    """Write [换行] on each empty line that is room."""
+    """Put the tag [换行] on three or more empty lines below a colon, which are space for handwriting.
+
+    At most `MOST_ROOM` lines are kept of each run. Other empty lines stay as they are.
+    """
     return _ROOM.sub(lambda room: room[1] + f"\n{LINE_BREAK}" * min(room[2].count("\n"), MOST_ROOM), text)
 
 
@@ -69,16 +75,17 @@ def plain_blocks(text: str) -> list[Block]:
 
 
 def without_marks(text: str) -> str:
-    """Return the text without the marks for bold words and tables."""
+    """Return the text without the tags for bold words and tables: [粗]决定：[/粗]修路 gives 决定：修路."""
     return text_of(blocks_of(text)) if "[" in text else text
 
 
 def unformatted(text: str) -> str:
-    """Return the text for patterns: like `without_marks`, but with a comma between the lines of a table cell."""
+    """Strip the formatting tags for pattern matching. Table cells are joined by tabs, and a cell's lines by commas."""
     return "\n".join(filter(None, map(_text_of, blocks_of(text)))) if "[" in text else text
 
 
 def _text_of(block: Block) -> str:
+    """Return a block as plain text. In a table, tabs separate the cells and commas the lines of a cell."""
     if not isinstance(block, Grid):
         return block.text
     cells = (["，".join(cell.written_lines) if cell else "" for cell in row] for row in block.rows)
@@ -99,12 +106,15 @@ def _paragraphs(text: str) -> Iterator[Block]:
 
 
 def _runs(text: str) -> Runs:
-    """Split a line into runs; every second one is bold."""
+    """Split a line into bold and plain runs: [粗]决定：[/粗]修路 gives a bold 决定： and a plain 修路."""
     return tuple(Run(part, bool(number % 2)) for number, part in enumerate(BOLD.split(text)) if part)
 
 
 def _table(text: str, has_room: bool) -> list[Block]:
-    """Return the table of these lines, or the lines with their marks if there are none or too many columns."""
+    """Parse the lines between [表格] and [/表格] into a list of one `Grid`, with joined cells merged.
+
+    Without rows, or with too many columns, the lines and both tags are returned as plain paragraphs.
+    """
     lines = [line for line in text.split("\n") if line.strip()]
     rows = [[cell.strip() for cell in re.split("\t" if "\t" in line else "｜", line)] for line in lines]
     width = max(map(len, rows), default=0)

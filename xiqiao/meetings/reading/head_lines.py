@@ -1,7 +1,7 @@
-"""The lines that make up the head of pasted minutes: plain, numbered, under a heading or in a table.
+"""Find the header ("head") of pasted minutes. Its lines may be plain, numbered, under a heading or in a table.
 
-The head is the first run of lines that state facts of the meeting. A later run belongs to it only if it continues a
-numbered head, or has something that no topic has: the first 记录人 or the first head count of the text.
+The header is the first run of lines with facts such as time, place and attendance. A later run belongs to it only if it
+continues a numbered header, or has something that no topic has: the first 记录人 or the first head count of the text.
 """
 
 import re
@@ -64,7 +64,7 @@ class _Line(NamedTuple):
 
     @property
     def statements(self) -> list[str]:
-        """Return the sentences that state a fact. A paragraph may go on with the first topic."""
+        """Return the line's sentences about time, place, people or attendance. The others may begin the first topic."""
         return [part for part in self.words.split("。") if _has_fact_label(part) or _STATEMENT.search(part.strip())]
 
 
@@ -82,7 +82,7 @@ class _Run:
     is_after_other_label: bool = False
 
     def take(self, line: _Line) -> bool:
-        """Add the line if it states a fact, and return whether it did."""
+        """Append the line to this run if it gives a header fact, such as time or attendance; return whether it did."""
         is_counted = line.is_numbered and bool(self.lines) and self.lines[-1].is_numbered
         may_be_prose = is_counted or not line.is_numbered
         if line.has_plain_label or (may_be_prose and _has_fact_label(line.words)):
@@ -104,6 +104,7 @@ class _Run:
 
 
 def _has_fact_label(words: str) -> bool:
+    """Return whether a line has a label for time, place, people or attendance, as 地点：祠堂 has."""
     label = _LABEL.match(words)
     return bool(_PLAIN_LABEL.match(words) or (label and _ABOUT_A_FACT.search(label[1])) or _is_row_of_facts(words))
 
@@ -114,7 +115,7 @@ def _is_row_of_facts(words: str) -> bool:
 
 
 def _begins_with_count(words: str) -> bool:
-    """Return whether the first sentence counts the people of this meeting."""
+    """Return whether the first sentence has a head count of this meeting: 应到12人, but not 上次应到12人."""
     count = re.match("([^。:：]*?)[应实]到", words)
     return count is not None and not OFF_TOPIC.search(count[1])
 
@@ -125,6 +126,7 @@ def _is_entry(line: _Line) -> bool:
 
 
 def _lines(text: str) -> Iterator[_Line]:
+    """Yield each non-empty line, with its bullet or number removed and any text after the label 内容 split off."""
     for line in marks.plain_text(text).splitlines():
         line = line.strip().lstrip("•-*· ")
         heading = HEADING.match(line)
@@ -138,7 +140,10 @@ def _lines(text: str) -> Iterator[_Line]:
 
 
 def _runs(text: str) -> Iterator[_Run]:
-    """Yield the runs of the text. The first one is empty unless only titles stand before it."""
+    """Yield the groups of consecutive lines that give header facts, such as time and place. A group may be empty.
+
+    The first group is that of the text's opening, so it is empty if the body begins before any such line.
+    """
     run = _Run()
     is_opening = True
     is_in_agenda = False  # the numbered lines below 议题： only announce the topics
@@ -162,7 +167,10 @@ def _runs(text: str) -> Iterator[_Run]:
 
 
 def head_lines(text: str) -> list[str]:
-    """Return the lines of the head, without their numbers and without sentences that state no fact."""
+    """Return the lines of the minutes' header, without numbering and without sentences that give no fact.
+
+    The lines "1. 地点：祠堂", "2. 主持人：陈明" and "一、修路" give ["地点：祠堂", "主持人：陈明"].
+    """
     first, *others = _runs(text)
     head = first.texts
     has_headings = any(line.is_heading for line in first.lines)
@@ -175,7 +183,11 @@ def head_lines(text: str) -> list[str]:
 
 
 def _from_sign_of_head(run: _Run, head: Sequence[str]) -> list[str]:
-    """Return the lines from the first 记录人 of the text on, or from a roll that precedes the second topic."""
+    """Return the run's lines from the first one that can only belong to a header; [] if there is none.
+
+    That is a label 记录人 or, before the second topic, a line about attendance. Each counts only if `head`, the header
+    found so far, has none yet.
+    """
     patterns = (_RECORDER, _ROLL) if run.topics <= 1 else (_RECORDER,)
     signs = [pattern for pattern in patterns if not marks.with_word(head, pattern)]
 

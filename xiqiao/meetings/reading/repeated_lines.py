@@ -15,9 +15,10 @@ _ROW_LABELS = {"主持": "主持人", "记录": "记录人"}
 
 
 def repeated_lines(text: str, time: marks.DayMark, facts: Mapping[str, str]) -> dict[int, list[str]]:
-    """Map the index of each such paragraph of the head, among `blocks_of`, to the labels of its rows.
+    """Find the paragraphs before the first heading that only repeat the table printed above the minutes.
 
-    `facts` has the values of the rows besides 时间, by their labels.
+    Map the index of each, in `blocks_of(text)`, to the labels that it repeats. `time` is the table's 时间, and `facts`
+    has its other values by label. If the table's 地点 is 祠堂, a first line 地点：祠堂 gives {0: ["地点"]}.
     """
     lines = {}
     for index, block in enumerate(blocks_of(text) if ROW_LABEL.search(marks.plain_text(text)) else ()):
@@ -30,7 +31,10 @@ def repeated_lines(text: str, time: marks.DayMark, facts: Mapping[str, str]) -> 
 
 
 def _labelled_values(line: str) -> list[tuple[str, str]]:
-    """Return the pairs of label and value; none if the line has anything else, or a label without a value."""
+    """Split a line into labels and values: 地点：祠堂 主持：陈明 gives [("地点", "祠堂"), ("主持人", "陈明")].
+
+    Return [] if the line does not begin with a label, or a label has no value.
+    """
     opening, *parts = ROW_LABEL.split(marks.with_plain_labels(line))
     labels = [_ROW_LABELS.get(label, label) for label in parts[::2]]
     values = [value.strip(" 　\t，,；;。") for value in parts[1::2]]

@@ -1,6 +1,6 @@
-"""Room to sign in a Word file: which empty lines and tall rows stay in the text, and how far they shrink.
+"""Blank space for handwriting ("room") in a Word file: which empty lines and tall rows are kept, and how they shrink.
 
-These patterns only propose. Their result stands in the text, where the recorder can change it.
+These patterns only propose. Their result is written into the text, where the recorder can change it.
 """
 
 import re
@@ -51,11 +51,16 @@ _TABLE_PAGES = (_Page(268, 29, 28, 22.4, 2, 31), _Page(310, 22, 41, 17, 6, 39))
 
 
 def _words(text: str) -> str:
+    """Remove formatting tags, cell separators and white space: "[粗]签 名：[/粗]" gives "签名："."""
     return _MARKS.sub("", text)
 
 
 def without_filling(lines: Iterable[str]) -> Iterator[str]:
-    """Drop the empty lines that are no room below a label."""
+    """Yield the lines without `NEW_PAGE` and empty ones, except three or more below a colon: space for handwriting.
+
+    A gap that is very long, at a page break or at the end probably only fills the page. It stays only below a label for
+    many signatures.
+    """
     label = ""
     count = 0
     is_filling = False
@@ -72,7 +77,10 @@ def without_filling(lines: Iterable[str]) -> Iterator[str]:
 
 
 def with_last_room(text: str) -> str:
-    """Replace the empty lines at the end of a typed text by marks if they are room, and else drop them."""
+    """Strip the empty lines at the end of a text, or keep them as [换行] tags if they are space for handwriting.
+
+    "签名：" and three line breaks give "签名：" and three lines of [换行]. After "散会。" they are stripped.
+    """
     written = text.rstrip()
     count = text.count("\n", len(written))
     room = _room_below(written.rpartition("\n")[2], count, is_filling=count > _LONGEST_GAP)
@@ -80,19 +88,27 @@ def with_last_room(text: str) -> str:
 
 
 def _room_below(label: str, count: int, *, is_filling: bool) -> list[str]:
+    """Return the empty lines to keep for handwriting, out of `count` below the line `label`; at most `MOST_ROOM`.
+
+    None stay if they are too few or the label ends in no colon. If they probably only fill the page (`is_filling`),
+    they stay only below a label for many signatures.
+    """
     if count < LEAST_ROOM or not (words := _words(label)).endswith((":", "：")):
         return []
     return [] if is_filling and not _asks_members(words) else [""] * min(count, MOST_ROOM)
 
 
 def _asks_members(words: str) -> bool:
-    """Return whether the words end in a label for many signatures."""
+    """Return whether the words end in a label for many signatures: 党员签名：, but not 主持人签名：."""
     last_clause = re.split("[。；;:：]", words[-_LONGEST_LABELS:-1])[-1] + words[-1:]
     return bool(_FOR_MEMBERS.match(last_clause))
 
 
 def with_room(cells: Sequence[str], height: int) -> list[str]:
-    """Return the cells of a row that is this many lines high, with line breaks in those that are filled in by hand."""
+    """Return the cells of a table row, with those to fill in by hand padded by [换行] tags to `height` lines.
+
+    ["签名", ""] at a height of 5 gets four tags in its second cell. A low row stays as it is.
+    """
     texts = list(cells)
     for index in _cells_to_fill_in(cells) if height > LEAST_ROOM else ():
         lines = cells[index].split(LINE_BREAK)
@@ -103,7 +119,10 @@ def with_room(cells: Sequence[str], height: int) -> list[str]:
 
 
 def _cells_to_fill_in(cells: Sequence[str]) -> list[int]:
-    """Return the indexes of the blanks beside labels, or else of the last cell. A row of content has none."""
+    """Return the indexes of a row's cells to fill in by hand: the blanks beside labels, or else the last cell.
+
+    ["签名", ""] gives [1]. A row that is filled in already, such as ["地点", "祠堂"], gives [].
+    """
     words = {index: _words(text) for index, text in enumerate(cells) if text not in JOIN_MARKS}
     if not words:
         return []
@@ -118,10 +137,10 @@ def _cells_to_fill_in(cells: Sequence[str]) -> list[int]:
 
 
 def fitted(lines: Sequence[str], *, is_table_form: bool = False) -> str:
-    """Join the lines. Room shrinks where that saves a second page: first that for other entries, then that to sign.
+    """Join the lines into a text, and shrink its blank space for handwriting if it then prints on one page.
 
-    It aims at one page in both programs, if possible with a line to spare, and else in a browser alone. If not even
-    the least room fits, all room stays.
+    Space for signatures shrinks last. The aim is one page in both Word and a browser, if possible with a line to spare,
+    and else in a browser alone. If not even the least space fits, all of it stays.
     """
     least = _LEAST_IN_TABLE_FORM if is_table_form else LEAST_ROOM
     limits = [(MOST_ROOM, other) for other in (*range(MOST_ROOM, LEAST_ROOM, -2), 0)]
@@ -142,6 +161,7 @@ def fitted(lines: Sequence[str], *, is_table_form: bool = False) -> str:
 
 
 def _joined(lines: Iterable[str], most_to_sign: int, most_other: int) -> str:
+    """Join the lines, cutting blank space to `most_to_sign` lines at a label for signatures, else to `most_other`."""
     kept_lines = []
     most = most_other
     count = 0
@@ -156,11 +176,12 @@ def _joined(lines: Iterable[str], most_to_sign: int, most_other: int) -> str:
 
 
 def _limited_breaks(line: str, most: int) -> str:
-    """Shorten the runs of line breaks in a row. Words that follow one keep a line of their own."""
+    """Cut each run of three or more [换行] tags to at most `most`. Words after a run keep a line of their own."""
     return _BREAKS.sub(lambda run: LINE_BREAK * min(run[1].count(LINE_BREAK), most or bool(run[2])), line)
 
 
 def _line_count(text: str, width: float = _LINE_LENGTH) -> int:
+    """Estimate how many printed lines of `width` characters the text takes; at least 1."""
     return max(1, ceil(width_of(text) / max(1, width)))
 
 

@@ -80,7 +80,7 @@ def _has_words(paragraph: Any) -> bool:
 
 
 def _marked_text(pieces: Iterable[_Piece]) -> str:
-    """Join the pieces. Each line of bold words gets its own marks."""
+    """Join the pieces into a text, with [粗] and [/粗] around the bold words of each line."""
     parts = []
     for is_bold, group in groupby(pieces, attrgetter("is_bold")):
         lines = "".join(piece.text for piece in group).replace("\t", " ").split("\n")
@@ -89,12 +89,18 @@ def _marked_text(pieces: Iterable[_Piece]) -> str:
 
 
 def _empty_table(cells: list[str]) -> list[str]:
-    """Return the lines of a table of empty rows. Each has two joined cells, since an empty line would be no row."""
+    """Return the tagged lines of a table with one blank row for each of `cells`; [] without any.
+
+    Each row has two joined cells, since an empty line would be no row.
+    """
     return [TABLE, *(f"{cell}｜{JOINED_LEFT}" for cell in cells), TABLE_END] if cells else []
 
 
 def _row_height(row: Any) -> int:
-    """Return the lines of a row, by its set height or by the paragraphs of a cell; 0 if a picture makes it tall."""
+    """Return a table row's height in lines: its set height or the most paragraphs of a cell, whichever is greater.
+
+    A row with a picture gives 0, since the picture is what makes it tall.
+    """
     if next(row.iterdescendants("{*}blip", "{*}imagedata"), None) is not None:
         return 0
     height = child_value(row, "w:trPr", "w:trHeight")[:6]
@@ -111,7 +117,7 @@ def _has_page_break_or_picture(element: Any) -> bool:
 
 
 class WordText:
-    """Reader of one document. Once its `lines` are read, `omissions` has what they lack."""
+    """Reader of one document's text. After its `lines` are read, `omissions` has the kinds of content left out."""
 
     def __init__(self, document: Any) -> None:
         self.document = document
@@ -127,7 +133,10 @@ class WordText:
         self._has_text = False
 
     def lines(self, parent: Any = None, *, is_in_cell: bool = False) -> Iterator[str]:
-        """Yield the lines of the body or of a part of it. Empty ones are room to write by hand."""
+        """Yield the text lines of the body or of the element `parent`, with tags for bold words and tables.
+
+        Empty lines are kept only where they are space for handwriting.
+        """
         return without_filling(self._all_lines(self.document.element.body if parent is None else parent, is_in_cell))
 
     def _all_lines(self, parent: Any, is_in_cell: bool) -> Iterator[str]:
@@ -152,6 +161,7 @@ class WordText:
                 yield element
 
     def _table(self, table: Any, *, is_in_cell: bool) -> Iterator[str]:
+        """Yield a table as tagged lines, one for each row. A nested or one-column table gives plain lines."""
         rows = {
             row: list(self._children(row, "w:tc", deleted_by=("w:tcPr", "w:cellDel")))
             for row in self._children(table, "w:tr", deleted_by=("w:trPr", "w:del"))
@@ -188,6 +198,7 @@ class WordText:
         return (" | ".join(map(" ".join, row)).strip() for row in texts if any(row))
 
     def _row(self, row: Any, cells: Iterable[Any]) -> str:
+        """Return a table row as one line: cells joined by ｜, with tags for merged cells and line breaks."""
         texts = [""] * min(int(child_value(row, "w:trPr", "w:gridBefore") or 0), MOST_COLUMNS)
         for cell in cells:
             text = JOINED_ABOVE if cell.vMerge == "continue" else LINE_BREAK.join(self.lines(cell, is_in_cell=True))
@@ -195,6 +206,10 @@ class WordText:
         return "｜".join(with_room(texts, _row_height(row))) or "｜"  # an empty line would be no row
 
     def _paragraph(self, paragraph: Any, *, is_in_cell: bool) -> list[str]:
+        """Return the lines of a paragraph, with its list number and the lines of its text boxes.
+
+        An empty paragraph gives [""]. A drop cap gives [], and is put before the next paragraph.
+        """
         if not (len(paragraph) or self._drop_cap):
             return [""]
         formatting = self._styles.of_paragraph(paragraph)
@@ -226,7 +241,10 @@ class WordText:
     def _pieces(
         self, elements: Iterable[Any], formatting: Formatting, *, is_in_cell: bool, is_bold: bool = False
     ) -> Iterator[_Piece]:
-        """Yield the valid text of the content of a paragraph or run."""
+        """Yield the text pieces of these children of a paragraph or run, without hidden and struck-out text.
+
+        Struck-out text and unknown symbols are noted in `omissions`.
+        """
         for element in elements:
             name = _local_name(element)
             if name == "r":
@@ -254,6 +272,7 @@ class WordText:
             yield from self._pieces(elements, formatting, is_in_cell=is_in_cell, is_bold=is_bold)
 
     def _characters(self, element: Any, formatting: Formatting) -> str:
+        """Return the text that one element displays, such as a text node, symbol, check box or field; else ""."""
         match name := _local_name(element):
             case "t":
                 self._note_result()
@@ -274,11 +293,16 @@ class WordText:
         return _CHARACTERS.get(name, "")
 
     def _note_result(self) -> None:
+        """Note that the innermost open Word field, if any, has its result stored in the file."""
         if self._fields:
             self._fields[-1].has_result = True
 
     def _follow_field(self, element: Any, formatting: Formatting) -> str:
-        """Follow a field through its runs. At its end, return its look unless the file has stored that."""
+        """Track a Word field through its begin, instruction, separator and end elements.
+
+        At the end of a field whose result the file has not stored, return the text that it displays. Otherwise return
+        "".
+        """
         step = element.get(tag("w:fldCharType"))
         if step == "begin":
             self._fields.append(_Field(form_text=form_field_text(element)))
