@@ -20,12 +20,18 @@ def is_former_form() -> bool:
 
 
 def is_guessing_form() -> bool:
-    """Return whether the form is older than the questions. The first forms that knew them sent `asked` or `begin`."""
+    """Return whether the request's form is from a release that guessed the record's facts instead of asking for them.
+
+    The first forms that asked sent the field `asked` or `begin`.
+    """
     return is_former_form() and request.form.keys().isdisjoint({"asked", "begin"})
 
 
 def answer_as_before(meeting: Meeting) -> None:
-    """Take the defaults for all that the release of this form did not ask. Today's forms take none."""
+    """If the request's form is from an earlier release, store defaults for the questions that it did not ask.
+
+    Today's forms, and records whose full text is kept elsewhere, get none.
+    """
     if not is_former_form() or not meeting.is_kept_here:
         return
     refuse_settled(meeting)
@@ -44,7 +50,7 @@ def _has_unseen_files(meeting: Meeting) -> bool:
 
 
 def begin_as_before(meeting: Meeting) -> None:
-    """Like `answer_as_before`, for all records of a sitting that this request began."""
+    """If the request's form is from an earlier release, store its default answers in all records of the new sitting."""
     if is_former_form():
         for unit_record in (meeting, *sibling_records(meeting)):
             answer_as_before(load_meeting(unit_record.id))

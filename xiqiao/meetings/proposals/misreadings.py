@@ -9,11 +9,12 @@ _PREFIX = "misread:"
 
 
 def are_misreadings(meeting: Meeting, fingerprints: Iterable[str]) -> bool:
+    """Return whether the recorder confirmed that all differences with these fingerprints only misread the text."""
     return all(meeting.has_answered(_PREFIX + fingerprint) for fingerprint in fingerprints)
 
 
 def note_misreadings(meeting: Meeting, fingerprints: Iterable[str]) -> None:
-    """Confirm these differences in place of any earlier ones."""
+    """Note that the differences with these fingerprints only misread the text, replacing any earlier such note."""
     forget_misreadings(meeting)
     meeting.note_answers(*(_PREFIX + fingerprint for fingerprint in fingerprints))
 

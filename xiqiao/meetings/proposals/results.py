@@ -16,7 +16,10 @@ _NOT_ELECTED = re.compile("[未没不无].{0,4}当选")
 def contradicted_results(
     votes: Sequence[Vote], sentences: Sequence[str], passages: Mapping[Vote, str]
 ) -> Iterator[tuple[str, Vote]]:
-    """Yield pairs of a sentence and the vote that it contradicts. `passages` has the figures that were read."""
+    """Yield pairs of a sentence and the stored vote whose outcome it contradicts, such as 通过 for a failed vote.
+
+    `passages` maps the votes that were found in the text to the words that give their counts.
+    """
     for vote in votes:
         if vote.candidates:
             sentence = _sentence_on_election(vote, votes, sentences)
@@ -29,7 +32,10 @@ def contradicted_results(
 
 
 def _sentence_on_election(vote: Vote, votes: Sequence[Vote], sentences: Sequence[str]) -> str:
-    """Return a sentence that calls a loser of all ballots 当选. If nobody was elected, any 当选 will do."""
+    """Return a sentence that calls a candidate elected (当选) who lost all ballots of this kind; else "".
+
+    If the meeting elected nobody, any sentence that claims 当选 will do.
+    """
     elected = names_elected(other for other in votes if other.decision_key == vote.decision_key)
     names = [bare_name(candidate.name) for candidate in vote.candidates]
     losers = {*names} - {*elected}
@@ -45,7 +51,7 @@ def _sentence_on_election(vote: Vote, votes: Sequence[Vote], sentences: Sequence
 
 
 def _sentence_on_decision(vote: Vote, votes: Sequence[Vote], sentences: Sequence[str], passage: str) -> str:
-    """Return a sentence that says 通过 of a vote that did not pass, unless the text also says that it did not."""
+    """Return the sentence that calls this failed vote passed (通过); "" if there is none, or it is negated."""
     own_sentences = [
         own_sentence
         for sentence, following in pairwise([*sentences, ""])

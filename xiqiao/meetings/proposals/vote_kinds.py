@@ -1,4 +1,4 @@
-"""The kinds of decision among which the recorder chooses on the card of a vote. The text only puts one first."""
+"""The kinds of decision that the recorder can choose for a proposed vote. The text only decides which comes first."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -31,7 +31,11 @@ class VoteKind(NamedTuple):
 def vote_kinds(
     meeting: Meeting, reading: VoteReading, text: str, rules: Mapping[str, DecisionRule]
 ) -> tuple[VoteKind, ...]:
-    """Return the kinds that the people of the roll can have decided with such figures."""
+    """Return the kinds of decision to choose from for a vote in the text, beginning with the kind that was read.
+
+    The others are those of `rules` that the meeting's own members vote on: elections if the vote has candidates, and
+    else the rest.
+    """
     read_key = decision_key_of(reading, rules)
     kinds = [VoteKind(read_key, rules[read_key].label, reading.person if read_key in ON_PERSONS else "", is_usual=True)]
     probationer = _probationer_in(meeting, reading.person or text)
@@ -45,7 +49,11 @@ def vote_kinds(
 
 
 def read_as(meeting: Meeting, reading: VoteReading, decision_key: str, *, text: str, subject: str) -> VoteReading:
-    """Return the reading for another kind than the one that was read. A name in the typed `subject` counts first."""
+    """Return a copy of the reading as the kind `decision_key`, which the recorder chose instead of the one read.
+
+    For a decision on a 预备党员, the person is looked for in the typed `subject` first, and then in the minutes. The
+    copy's `doubt` warns if `text` may have written opinions that were not counted.
+    """
     person = ""
     if decision_key in ON_PROBATION:
         person = _probationer_in(meeting, subject) or _probationer_in(meeting, reading.person or text)
