@@ -1,4 +1,7 @@
-"""The column 参加范围 of a plan. A row for some people becomes a draft for 受邀人员, which calls nobody yet."""
+"""Parser of the column 参加范围 (who attends).
+
+A row that is not for all members becomes a draft for 受邀人员, with no invitees yet.
+"""
 
 import re
 
@@ -6,7 +9,7 @@ from xiqiao.core.text.characters import plain_signs
 from xiqiao.imports.importers import OptionalAnswer
 from xiqiao.organisation.models import Unit, UnitKind
 
-#: Key in the values of a row for some people. Other rows lack it, so that stored previews keep their fingerprints.
+#: Key in the values of a row that is for invitees only. Other rows lack it, so stored previews keep their fingerprint.
 INVITED = "is_invited"
 #: Label under which the preview shows the words of such a row.
 AUDIENCE = "参加范围"
@@ -25,9 +28,10 @@ JUST_MEMBERS = re.compile(r"(本?党?支部)?全体党员([、，,及和(（]+(�
 
 
 def means_everybody(cell: str, unit: Unit) -> bool:
-    """Return whether a cell calls all members of the unit: each of its parts does, or one is just 全体党员.
+    """Return whether a 参加范围 cell means all members of the unit: each of its parts does, or one is just 全体党员.
 
-    Unknown words mean some people, since it is the smaller harm to ask for their names.
+    "本支部全体党员" and "" give True; "党员、入党积极分子" gives False. Unknown words give False, since it is the
+    smaller harm to ask for the names of the invitees.
     """
     own_names = [unit.name, unit.short_name]
     if unit.kind not in (UnitKind.TOWN, UnitKind.PARTY_OFFICE):

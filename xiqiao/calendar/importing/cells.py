@@ -30,13 +30,13 @@ NOT_CANCELLED = re.compile(r"[未不没无][有被曾予再需会]?取消")
 
 
 def read_state(cell: Any) -> cells.Value:
-    """Return "cancelled" if the cell says so; else None."""
+    """Return "cancelled" if a 状态 cell says that the event is cancelled ("已取消", but not "未取消"); else None."""
     text = cells.text_of(cell)
     return "cancelled" if "取消" in text and not NOT_CANCELLED.search(text) else None
 
 
 def split_meetings(text: str) -> Sequence[str]:
-    """Split a cell that consists of names of meetings alone (支委会、主题党日). Any other stays whole."""
+    """Split a cell that lists meetings: "支委会、主题党日" gives ["支委会", "主题党日"]. Any other gives [text]."""
     # Split at separators outside brackets. Each part must name a meeting, perhaps with a remark in brackets.
     parts = [part for part in re.split(r"[、，,;；/+\s]+(?![^(（]*[)）])", text) if part]
     are_meetings = all(re.fullmatch(rf"{MEETING}([(（][^()（）]*[)）])?", part) for part in parts)

@@ -96,9 +96,10 @@ def _zone_offsets(text: str) -> dict[str, set[str]]:
 
 
 def _in_own_zone(event: Any, name: str, moment: Any, offsets: Mapping[str, set[str]]) -> Any:
-    """Return the moment of a property in its zone, if only the file defines that.
+    """Attach to a naive datetime the UTC offset that the file defines for the TZID of the event's property `name`.
 
-    Raises RuleBroken if the file does not give the zone one fixed offset.
+    Dates, aware datetimes and values without a TZID are returned unchanged. Raises RuleBroken if the file does not
+    give the zone one fixed offset.
     """
     zone_name = event[name].params.get("TZID")
     if not zone_name or not isinstance(moment, datetime) or moment.tzinfo:
@@ -110,7 +111,10 @@ def _in_own_zone(event: Any, name: str, moment: Any, offsets: Mapping[str, set[s
 
 
 def _read_event(text: str, offsets: Mapping[str, set[str]]) -> tuple[dict[str, Value], list[RowFinding]]:
-    """Return the values of an event by column key, and an error if it cannot be imported."""
+    """Parse the text of one VEVENT into values by column key, and a list that holds an error if it cannot be imported.
+
+    Recurring events, broken ones and impossible times give such an error; nothing is raised.
+    """
     values: dict[str, Value] = {}
     try:
         # Untyped, as each property may have a value of any of the library's classes.

@@ -24,7 +24,7 @@ def _stored_numbers(outcome: RowOutcome) -> list[str]:
 
 
 def readers_text(outcomes: Sequence[RowOutcome]) -> str:
-    """Return a sentence that names the numbers which these rows store, and their readers; "" without any."""
+    """Return a warning that lists the phone numbers which these rows would store, and who could read them; else ""."""
     numbers = "、".join(dict.fromkeys(number for outcome in outcomes for number in _stored_numbers(outcome)))
     if not numbers:
         return ""
@@ -35,7 +35,10 @@ def readers_text(outcomes: Sequence[RowOutcome]) -> str:
 
 
 def with_phone_warning(outcome: RowOutcome) -> RowOutcome:
-    """Return the outcome with each number of its row under 请核对: with its readers, or as not imported."""
+    """Return the outcome with a 请核对 warning about the phone numbers in its row; unchanged without any, or a plan.
+
+    The warning says who can read the numbers that are stored, and which numbers are not imported.
+    """
     if not (outcome.row and outcome.plan):
         return outcome
     sentences = readers_text([outcome])

@@ -21,7 +21,10 @@ OWN_TOPIC = "own_topic"
 
 class TitleColumn(Column):
     def for_header(self, header: str) -> Column:
-        """Mark a title that is a party day's theme, or that comes from a column of contents."""
+        """Return this column, or for a header with 内容, 议题 or 党日 a copy that stores the cell under a second key.
+
+        That key tells `rows` that the title is really a content, or the theme of a 主题党日.
+        """
         if re.search("(内容|议题)$", plain_header(header)):
             return replace(self, second_value=(CONTENT_AS_TITLE, self.read))
         return replace(self, second_value=(PARTY_DAY_TOPIC, self.read)) if "党日" in header else self
@@ -29,7 +32,10 @@ class TitleColumn(Column):
 
 class ThemeColumn(Column):
     def for_header(self, header: str) -> Column:
-        """Mark the cell as a possible topic, unless the header says that it has kinds: 活动类别."""
+        """Return a copy of this column that also stores the cell as a possible theme in the plan's own words.
+
+        A header that names categories, such as 活动类别, gets the column unchanged.
+        """
         key = PARTY_DAY_TOPIC if "党日" in header else TOPIC
         return self if "类" in header else replace(self, second_value=(key, self.read))
 
