@@ -1,4 +1,4 @@
-"""Members whom a roster marks as gone or lacks. No import ends a membership, so a person enters each departure."""
+"""Members whom a roster omits or shows as having left. No import ends a membership; the user enters each departure."""
 
 from flask import url_for
 from sqlalchemy import exists, select
@@ -15,7 +15,10 @@ from xiqiao.organisation.models import Unit
 
 
 def departures_of(batch: Batch) -> Departures:
-    """Return those who are still on the roll and were not transferred since the upload, the marked ones first."""
+    """Return the members whom an imported roster shows as having left, then those it omits, each with a link to act.
+
+    Members who have left or were transferred since the upload are not listed. They count for `handover_url` instead.
+    """
     staying_ids = select(StagedRow.target_id).where(
         StagedRow.batch_id == batch.id, StagedRow.action.in_((Action.SAME, Action.UPDATE))
     )

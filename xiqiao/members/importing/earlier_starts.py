@@ -1,4 +1,4 @@
-"""Sentences of the preview about first members whose start an earlier roster moves back."""
+"""Preview text for a roster that is older than a branch's first one, and so moves its members' first day back."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -22,7 +22,11 @@ _CONSEQUENCES = (
 
 
 def earlier_start_sentences(outcomes: Sequence[RowOutcome]) -> list[str]:
-    """Return how many members move from which day to which, who does not, and what follows; nothing if none moves."""
+    """Return preview sentences about the members whose first day in their branch moves back; [] if there are none.
+
+    They count these members by old and new day, name those of the first roster who keep their day, and warn of the
+    effect on past meetings.
+    """
     moves = {outcome.target_id: outcome.plan["earlier"] for outcome in outcomes if "earlier" in outcome.plan}
     if not moves:
         return []

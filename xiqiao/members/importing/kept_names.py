@@ -12,7 +12,10 @@ from xiqiao.members.models import Member
 
 
 def kept_member_names(batch_id: int) -> list[KeptName]:
-    """Return the members whose rows have another name. A member drops out once the name is corrected."""
+    """Return the members whose stored name differs from that in the imported list, each with a link to edit it.
+
+    The list is empty unless the user answered 是同一个人 (same person). A member drops out once the name is corrected.
+    """
     if IS_SAME not in db.session.get_one(Batch, batch_id).given_answers.values():
         return []
     rows = (

@@ -19,7 +19,7 @@ from xiqiao.organisation.models import Unit
 
 
 def why_not_move(facts: Sequence[Fact], since: date) -> str:
-    """Return why the roster's day is too early for a transfer; "" if it is not."""
+    """Return why a member cannot be transferred on `since`: a fact that it would end begins then or later; else ""."""
     for fact in valid_facts(facts, *ENDED_BY_TRANSFER):
         if fact.since >= since:
             return f"系统里的“{fact.kind.label}”{day(fact.since)}才开始，名册日期在它之后才能转接。"
@@ -29,7 +29,10 @@ def why_not_move(facts: Sequence[Fact], since: date) -> str:
 def move_member(
     trace: dict[str, Any], *, branch_id: int, group_id: int | None, since: date, confirmed: Confirmed
 ) -> None:
-    """Transfer the member of a trace as the page 转接 does, and add to the trace what `restore_facts` needs."""
+    """Transfer the member `trace["id"]` to a branch, and a 党小组 if given, as the page 转接 does.
+
+    The data that `restore_facts` needs to undo it is added to `trace`. Raises RuleBroken if the transfer is refused.
+    """
     member = db.session.scalars(select(Member).filter_by(id=trace["id"]).options(joinedload(Member.branch))).one()
     old_facts = valid_facts(facts_of(member.id))
     old_ids = {fact.id for fact in facts_of(member.id)}

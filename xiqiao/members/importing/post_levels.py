@@ -14,10 +14,10 @@ HIGHER_LEVEL = re.compile(
 
 
 def unit_at_level(level: str, row_unit: Unit, units: UnitFinder) -> Unit | None:
-    """Return the unit that the words before a post mean; None if there is no such unit.
+    """Return the unit to which a post belongs, from its prefix `level` (社区党委 in 社区党委书记); None if none fits.
 
-    党委 and 总支 mean the nearest unit of that form at or above the row's unit. That is the town only if the words or
-    the row name it. Any other words, such as 支部, mean the row's unit.
+    党委 and 总支 mean the nearest unit of that form at or above the row's unit. That is the town only if the prefix or
+    the row names it. A prefix may also name a unit elsewhere. Any other prefix, such as 支部 or "", means `row_unit`.
     """
     match = HIGHER_LEVEL.fullmatch(level)
     if match is None:
