@@ -29,14 +29,18 @@ class Merger(NamedTuple):
 
 
 class MergedUnits:
-    """Index of the merged units by name. It also has the present ones, whose names may stand before theirs."""
+    """Index of merged units by name. It includes the present units, since a name may begin with that of a parent."""
 
     def __init__(self, present_units: ListedUnits) -> None:
         ended_units = db.session.scalars(select(Unit).where(Unit.ended_on.is_not(None))).all()
         self._units = ListedUnits([*present_units.by_id.values(), *ended_units] if ended_units else [])
 
     def find(self, name: str, *, higher_name: str) -> Merger | None:
-        """Return the merger of the unit with this name, below the village or parent if the list names one."""
+        """Return the last day and the present successor of the merged unit with this name; None if there is none.
+
+        If `higher_name` is a known village or parent, only the units below it count. Namesakes with different parents,
+        or a last successor that has ended too, give None.
+        """
         higher_unit = find_higher(higher_name, self._units) if higher_name else None
         units = self._units.find(name, _has_merged, below=higher_unit).units
         if len({unit.parent_id for unit in units}) != 1:  # none, or namesakes in several villages

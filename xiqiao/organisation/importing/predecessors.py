@@ -14,7 +14,7 @@ from xiqiao.organisation.unit_names import PARTY_PREFIX, UnitFinder, normalised_
 
 @dataclass(frozen=True)
 class Membership:
-    """Branches in which the register has the people of a roster."""
+    """Lookup of the branches to which the people of a roster belong at present."""
 
     #: Day of the roster.
     day: date
@@ -27,7 +27,11 @@ class Membership:
 def find_predecessors(
     rows_by_name: Mapping[str, Sequence[Row]], candidates: Mapping[int, Unit], membership: Membership, units: UnitFinder
 ) -> dict[str, tuple[Unit, Predecessor]]:
-    """Return, by unknown name, the candidate from which most of its people come, and the question about it."""
+    """Return, for each unknown branch name, the existing branch to which more than half of its rows' people belong.
+
+    Names without such a branch among `candidates` are left out. The `Predecessor` beside the branch has the number of
+    these people and the answer to suggest: keep the stored name, rename the branch, or create a new one.
+    """
     origins = {
         name: Counter(key for row in rows for key in membership.branch_ids_of(row) if key in candidates)
         for name, rows in rows_by_name.items()

@@ -22,7 +22,11 @@ _content_of_state = attrgetter("name", "short_name", "path", "form", "is_functio
 
 
 def renaming_plan(branch: Unit, name: str, units: UnitFinder, *, on: date) -> dict[str, Any]:
-    """Return the plan to rename a branch from that day on, but not before its last change."""
+    """Return a JSON dict that describes renaming a branch to `name`. Nothing is saved.
+
+    The change is dated `on`, but not before the branch's last change. The short name is derived from the new name, but
+    stays as it is if a sibling has that one.
+    """
     parent = units.by_id[branch.parent_id or 0]
     short_name = short_name_of(name, branch.kind, parent=parent, units=units)
     is_taken = any(unit.parent_id == parent.id and unit.short_name == short_name for unit in units.by_id.values())
@@ -51,7 +55,7 @@ def renaming_sentences(outcomes: Sequence[RowOutcome]) -> list[str]:
 
 
 def rename_branches(plans: Iterable[dict[str, Any]], confirmed: Confirmed) -> dict[str, Any]:
-    """Store the new names as dated changes, and return the keys to add to the first trace."""
+    """Rename the branches as dated changes, and return the undo data to add to the import's first trace."""
     plans = _distinct(plans)
     for plan in plans:
         branch = db.session.get_one(Unit, plan["id"])
@@ -72,7 +76,10 @@ def _renamed(traces: Sequence[dict[str, Any]]) -> list[tuple[Unit, dict[str, Any
 
 
 def why_not_restore_names(traces: Sequence[dict[str, Any]]) -> list[str]:
-    """Return an obstacle for each renamed branch that has since ended or got a third name."""
+    """Return a sentence for each branch that the import renamed and that has since ended or been renamed again.
+
+    Such a branch blocks the undo.
+    """
     return [
         Obstacle(f"{branch.short_name}：导入后{'已经撤销' if branch.ended_on else '又改过名称'}。", "unit", branch.id)
         for branch, plan in _renamed(traces)
@@ -91,7 +98,10 @@ def restore_names(traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> Non
 
 
 def _remove_from_history(branch: Unit, plan: dict[str, Any]) -> None:
-    """Write the old names into the states since the renaming, and drop its own state if that changes nothing else."""
+    """Erase an undone renaming from the history of a branch, which already has its old names back.
+
+    The states since the renaming get the old names. The renaming's own state is deleted if it equals the one before.
+    """
     since = date.fromisoformat(plan["since"])
     states = states_of(branch)
     for state in states:
