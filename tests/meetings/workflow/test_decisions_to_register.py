@@ -21,7 +21,8 @@ OLD_ROLL = "2026年12月27日选出的新一届还没有登记"
 
 
 @pytest.fixture(autouse=True)
-def new_year(monkeypatch):
+def new_year(app, monkeypatch):
+    """Stop the clock after `app` has built the cast, which is kept for later runs."""
     stop_clock(monkeypatch, datetime(2027, 1, 2, 2, tzinfo=UTC))
 
 
