@@ -267,6 +267,17 @@ def test_warnings_end_when_contact_and_team_are_changed(lin, in_db):
     assert not any("注意" in lin.open(path).words for path in (f"/members/{member_id}", event_path))
 
 
+def test_page_of_a_team_warns_its_planners_until_the_liaison_is_changed_too(visitor, lin, in_db):
+    path = in_db(lambda: f"/outreach/{unit('樵西村').id}")
+    team = {"team": NAME, "weekday": 1, "place_words": "村委会", "contact": NAME, "contact_phone": PHONE}
+    lin.fill_in(f"{path}/arrangement", **team)
+    in_db(die)
+    lin.fill_in(f"{path}/arrangement", team="陈立民")
+    assert [CONTACT_WARNING in reader.open(path) for reader in (lin, visitor("feng"))] == [True, False]
+    lin.fill_in(f"{path}/arrangement", contact="", contact_phone="")
+    assert "注意" not in lin.open(path).words
+
+
 def test_contacts_of_an_office_role_are_not_offered_to_the_branch(visitor, in_db):
     with in_db:
         give("mai", Role.CLERK, "西樵镇")

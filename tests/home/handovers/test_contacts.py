@@ -4,7 +4,7 @@ import pytest
 from sqlalchemy import update
 
 from tests.accounts.access import end_role, give
-from tests.calendar.helpers import published
+from tests.calendar.helpers import events_of, published
 from tests.home.handing_over import confirmed, held
 from tests.home.people_named import clear_contacts, contacts_in, series_of
 from tests.members.people import enrol
@@ -83,6 +83,26 @@ def test_new_dates_of_a_series_name_the_successor(in_db, hand_over):
     with in_db:
         assert extend_series(one(Series, id=series_id), today(), now()) == 1
         assert contacts_in(series_id) == (MAI, {("", ""), MAI})
+
+
+@pytest.mark.both_engines
+def test_withdrawal_gives_back_the_dates_that_a_series_has_added_since(visitor, in_db, hand_over):
+    with in_db:
+        series, other = series_of("西樵镇", "东一", *ZHOU), series_of("西樵镇", "东二", *MAI)
+        series.until = other.until = soon(115)
+        series_ids = series.id, other.id
+        earlier = events_of(series)[0]
+        earlier.contact, earlier.contact_phone = MAI  # hers before the handover
+    url = hand_over("zhou")
+    with in_db:
+        assert [extend_series(one(Series, id=key), today(), now()) for key in series_ids] == [2, 2]
+    with in_db:
+        latest = events_of(one(Series, id=series_ids[0]))[-1]
+        latest.contact, latest.contact_phone = FENG  # changed by hand
+    visitor("aan").fill_in(url, f"{url}/withdrawal")
+    with in_db:
+        assert [contact_of(event.id) for event in events_of(one(Series, id=series_ids[0]))] == [MAI, ZHOU, ZHOU, FENG]
+        assert contacts_in(series_ids[1]) == (MAI, {MAI})
 
 
 def test_series_that_is_over_follows_only_while_one_of_its_events_is_to_come(in_db, hand_over):

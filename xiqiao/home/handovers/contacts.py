@@ -3,8 +3,10 @@
 A contact is a typed name and phone, not a link to a person. So `Leaver.is_contact` decides whom it means.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, field
+from datetime import datetime
 
 from sqlalchemy import or_, select
 
@@ -71,6 +73,24 @@ def may_name(leaver: Leaver, row: WithContact) -> bool:
     if phone in leaver.phones or (workplace and _is_own(leaver, row, workplace)):
         return True
     return not (leaver.has_namesake or (leaver.phones and is_mobile(phone)))
+
+
+@contextmanager
+def new_dates_following(since: datetime) -> Iterator[None]:
+    """Pass a change of a series' contact within this context on to the events that have copied it after `since`.
+
+    An undo restores only the rows of its act, and the nights in between have added dates.
+    """
+    contacts = select(Series.id, Series.contact, Series.contact_phone)
+    before = {series_id: (name, phone) for series_id, name, phone in db.session.execute(contacts)}
+    yield
+    for series_id, name, phone in db.session.execute(contacts).all():
+        old_name, old_phone = before[series_id]
+        if (name, phone) != (old_name, old_phone):
+            copies = select(Event).filter_by(series_id=series_id, contact=old_name, contact_phone=old_phone)
+            for event in db.session.scalars(copies.where(Event.created_at > since)).all():
+                event.contact, event.contact_phone = name, phone
+                event.bump_version()
 
 
 def phone_of(row: WithContact) -> str | None:
