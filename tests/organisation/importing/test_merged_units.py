@@ -40,6 +40,19 @@ def test_preview_names_the_successor_and_sends_the_rows_to_it(lagging_roster, in
     assert in_db(lambda: {member(name).branch.name for name, *_ in ROSTER[1:]}) == {SUCCESSOR}
 
 
+def test_successor_is_not_offered_the_name_of_the_merged_branch(lagging_roster):
+    lin, path = lagging_roster
+    assert "系统里仍叫" not in answered_page(lin, path, unit_0=SUCCESSOR)
+    confirmed_page(lin, path)
+    assert "系统里仍叫" not in lin.open(uploaded(lin, book(ROSTER, "Sheet1"))), "the next roster"
+
+
+def test_other_branch_than_the_successor_is_still_listed_with_its_name(lagging_roster, in_db):
+    lin, path = lagging_roster
+    other_name = in_db(lambda: unit("西一").name)
+    assert f"系统里仍叫“{other_name}”" in answered_page(lin, path, unit_0=other_name)
+
+
 def test_merged_branch_can_be_founded_again(lagging_roster, in_db):
     lin, path = lagging_roster
     assert "不能按“东一”设立" in answered_page(lin, path, parent_0="东一")
