@@ -158,7 +158,8 @@ def _finish_round(browser: Browser, address: str, camera: Camera) -> None:
         _switch_to(page, address, "lin")
         page.goto(f"{address}rules/appraisal.scores_outside")
         control(page, "修改").click()
-        for label, text in (("内容", "是"), ("依据", "星级评定工作方案"), ("修改原因", "评委到村里评分")):
+        page.locator("label").get_by_text("是", exact=True).click()
+        for label, text in (("依据", "星级评定工作方案"), ("修改原因", "评委到村里评分")):
             page.get_by_role("textbox", name=label).fill(text)
         press(page, "预览改动")
         press(page, "确认保存")

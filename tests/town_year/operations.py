@@ -33,7 +33,7 @@ def open_to_phones(town):
 def let_judges_score_outside(town):
     office = town.signed_in("dangjian")
     office.click("更多", "规则", "评委在外网评分", "修改")
-    office.fill("内容", "是")
+    office.choose("是")
     office.fill("依据", "星级评定工作方案")
     office.fill("修改原因", "评委到社区现场评分")
     office.click("预览改动", "确认保存")
