@@ -96,3 +96,9 @@ def transfer(member, to, days=0, destination=""):
 
 def appoint(member, kind, since="2026-01-01", short="东一"):
     return take_post(member, unit(short), kind, since=date.fromisoformat(str(since)), basis="批复", by=None)
+
+
+def take_part(*names, short="樵园花园"):
+    """Let these members take part in a 功能型 branch. 冼婉仪 is a participant of 樵园花园 already."""
+    for name in names:
+        enter(member(name), FactKind.PARTICIPATION, "2026-05-01", place=unit(short))
