@@ -56,5 +56,7 @@ def attendance_sentence(
         )
     except RuleBroken:
         return None
+    if not roll.entitled:
+        return "这次会议的名册上没有可以表决的人，不能表决。"
     figures = Figures(len(roll.entitled), len(roll.present), members=roll.members, members_present=roll.members_present)
     return f"{find_quorum(rule, figures).words}。"
