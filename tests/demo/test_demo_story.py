@@ -9,7 +9,7 @@ from sqlalchemy import func, select
 
 from tests.meetings.editor.clerk import Clerk
 from tests.support import engines
-from tests.support.cast import person, unit
+from tests.support.cast import one, person, unit
 from tests.support.days import stop_clock
 from tests.support.visitor import Visitor, links_on
 from xiqiao.appraisal.rubrics.models import Category
@@ -71,6 +71,7 @@ def check_story(settings):
             check_stars()
             check_records()
             check_branches()
+            check_estate()
             check_calendar()
             late = select(Matter.title).where(Matter.due_on < today())
             assert set(db.session.scalars(late)) <= {"村心篮球场的井盖松了"}, "during 春节 it is still in time"
@@ -133,6 +134,11 @@ def check_records():
     sitting_ids = [record.sitting_id for record in records]
     indexed = {key: passage.content for key, passage in stored_passages(db.session.connection(), sitting_ids).items()}
     assert indexed == current_passages(db.session.connection(), sitting_ids)
+
+
+def check_estate():
+    record = load_meeting(one(Meeting, unit_id=unit("樵园花园").id).id)
+    assert (record.is_settled, len(record.attendance), record.expected, record.present) == (True, 6, None, 5)
 
 
 def check_branches():
