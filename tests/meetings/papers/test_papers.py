@@ -143,7 +143,9 @@ def test_criticism_is_printed_only_in_the_full_record_for_authorised_readers(vis
     in_db(lambda: confirm(loaded(key)))
     assert "不写入本件" in visitor("zhou").open(f"/meetings/documents/print?chosen={key}"), "the office passes them on"
     assert "先修屋顶" in visitor("feng").open(f"/meetings/documents/print?chosen={key}")
-    assert "先修屋顶" in visitor("zhou").open(f"/meetings/{key}/documents/print")
+    office_print = visitor("zhou").open(f"/meetings/{key}/documents/print")
+    assert ("先修屋顶" in office_print, "会印出批评意见" in office_print) == (True, True)
+    assert "会印出批评意见" not in visitor("feng").open(f"/meetings/{key}/documents/print")
     for login, reads in (("feng", True), ("liang", False)):
         asked = visitor(login)
         assert ("先修屋顶" in asked.open(f"/meetings/{key}/documents/print")) is reads

@@ -82,7 +82,7 @@ def give_grant(
         by=by,
         about=grant,
         role=role.label,
-        unit=unit.name,
+        unit=unit.name + grant.scope_note,
         since=day(since),
         until=day(until) if until else "长期",
         reason=reason,
