@@ -43,6 +43,8 @@ def _is_written(engine: Any, path: Path, new: bytes) -> bool:
     with reading():
         reader = engine.raw_connection()
     writer = engine.raw_connection()
+    for connection in (reader, writer):  # otherwise earlier tests decide at which request the pool replaces it
+        connection.info.pop("statements", None)
     try:
         is_busy, *_ = reader.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()
         (schema,) = reader.execute("PRAGMA schema_version").fetchone()

@@ -13,6 +13,7 @@ from jinja2 import pass_context
 from jinja2.runtime import Context
 from werkzeug.local import LocalProxy
 
+from xiqiao.core.db import db, once_a_transaction
 from xiqiao.core.labels import TownText
 from xiqiao.core.storage.cache import cached
 from xiqiao.organisation.models import Unit, UnitState
@@ -61,10 +62,16 @@ class TownNames:
 @cached(Unit, UnitState)
 def town_names(on: date | None = None) -> TownNames:
     """Return the town's present names, or those of a day, which a final paper must keep."""
-    unit = town()
+    unit = _loaded_town()
     if unit is None:
         return TownNames(PROPOSED_NAME)
     return TownNames((unit_as_of(unit, on) if on else unit).short_name)
+
+
+def _loaded_town() -> Unit | None:
+    """Return the town, read once in a transaction: `cached` is off while writing, and lists ask for each row."""
+    unit = once_a_transaction("town", town)
+    return unit if unit and unit in db.session else town()
 
 
 def town_wording(text: str, on: date | None = None) -> str:
