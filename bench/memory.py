@@ -12,14 +12,11 @@ import random
 import sys
 import threading
 import time
-from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from functools import partial
 from io import BytesIO
 from itertools import cycle, islice
 from pathlib import Path
-from types import SimpleNamespace
 from urllib.parse import urlencode
 
 import psutil
@@ -27,7 +24,6 @@ from PIL import Image
 from sqlalchemy import select
 from werkzeug.datastructures import FileStorage
 from werkzeug.test import encode_multipart
-from werkzeug.urls import iri_to_uri
 
 from bench.client import Answer, Browser
 from bench.data import installation
@@ -36,8 +32,8 @@ from bench.importing import import_roster, invented, workbook
 from bench.rows import ROWS
 from bench.serving import Server, chosen_process_counts, serving
 from bench.starting import MISSPELT_NAME, memory, until_at_rest
+from bench.used import open_every_kind
 from tests.support.cast import unit
-from tests.support.crawl import PAGES_OF_A_KIND, crawl
 from tests.support.engines import drop
 from xiqiao import create_app
 from xiqiao.config import Settings
@@ -128,26 +124,10 @@ def _open_daily_pages(server: Server) -> None:
 
 
 def _open_every_kind_twice(server: Server, app: Intranet) -> None:
-    """Follow the links from the desks to one page of each kind, and then open the same pages again."""
-    opened = defaultdict(lambda: PAGES_OF_A_KIND - 1)  # leaves the crawl one page of each kind
-    visits = []
-    for login in WALKERS:
-        get = partial(_response, Browser(server.port, login, timeout=600))
-        visitor = SimpleNamespace(app=app, client=SimpleNamespace(get=get))
-        visits += [(get, path) for path, _, _ in crawl(visitor, "/", "/more", opened=opened, by_words=False)]
-    for get, path in visits:
-        get(path)
+    visits = open_every_kind(server, app, WALKERS)
+    for visit in visits:
+        visit()
     print(f"{len(visits)} pages were opened twice", file=sys.stderr, flush=True)
-
-
-def _response(browser: Browser, path: str) -> SimpleNamespace:
-    """Open a page, and return as much of a test response as `crawl` reads."""
-    answer = browser.get(iri_to_uri(path))
-    if answer.status >= 500:
-        raise RuntimeError(f"{path}: {answer.status}")
-    mimetype = answer.headers.get("content-type", "").partition(";")[0]
-    text = answer.text if mimetype == "text/html" else ""
-    return SimpleNamespace(mimetype=mimetype, text=text, location=answer.headers.get("location"))
 
 
 def _print_record_with_photographs(server: Server, app: Intranet) -> None:
