@@ -18,7 +18,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.models import Standing
-from xiqiao.members.register.fact_actions import withdraw_fact
+from xiqiao.members.register.corrections import withdraw_fact
 from xiqiao.members.register.fact_queries import facts_of
 
 NEW = {"login": "huang.ying", "name": "黄莺", "phone": "１３８ 0000-2001", "unit_id": "4"}

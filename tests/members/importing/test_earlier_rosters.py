@@ -20,7 +20,8 @@ from xiqiao.meetings.yearbook.member_figures import member_figures
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.models import Fact, PostKind
 from xiqiao.members.posts.actions import leave_post, withdraw_post
-from xiqiao.members.register.fact_actions import copy_of, correct_fact
+from xiqiao.members.register.corrections import correct_fact
+from xiqiao.members.register.fact_actions import copy_of
 from xiqiao.members.register.fact_queries import facts_of
 
 NEW_YEAR, LAST_YEAR, MEETING_DAY = date(2027, 1, 1), date(2026, 1, 1), date(2026, 3, 5)

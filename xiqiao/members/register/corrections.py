@@ -1,0 +1,146 @@
+"""Actions that correct and withdraw the dated facts of a member."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date, datetime
+
+from xiqiao.audit.record import audit_log
+from xiqiao.core.authority import Person
+from xiqiao.core.clock import local_day
+from xiqiao.core.dates import ONE_DAY, eve
+from xiqiao.core.display.formatting import day
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.members.facts import FactKind, valid_facts
+from xiqiao.members.models import Fact, Member
+from xiqiao.members.register.affiliations import refuse_former_member
+from xiqiao.members.register.ended_facts import end_earlier, reopen_ended
+from xiqiao.members.register.fact_actions import (
+    checked_change,
+    copy_of,
+    fact_text,
+    refuse_fact,
+    refuse_unless_office,
+    renew_estimate,
+    span_text,
+    supersede,
+    unit_of,
+)
+from xiqiao.members.register.fact_queries import facts_of, moves_of
+
+
+def correct_fact(member: Member, fact: Fact, correction: Fact, reason: str, *, by: Person, at: datetime) -> Fact:
+    """Replace a fact by its correction. The correction inherits the texts that no form edits.
+
+    A 转接 or 编组 has one date, so its other half is corrected too.
+    """
+    if fact.until and correction.until is None:
+        _refuse_earlier_stay(fact)
+    changes = [(fact, correction), *_other_halves(fact, correction, by=by, at=at)]
+    if fact.kind is FactKind.AFFILIATION and any(_needs_office(member, *change) for change in changes):
+        refuse_unless_office(by)
+    correction.entered_at = at  # `ended_facts` finds the facts that follow it by this timestamp
+    correction.consent = fact.consent
+    correction.approval = fact.approval
+    correction.left_basis = fact.left_basis if correction.until else ""
+    refuse_fact(correction, local_day(at))
+    _replace_with_ended_facts(member, changes, reason=reason, by=by, at=at)
+    return correction
+
+
+def _replace_with_ended_facts(
+    member: Member, changes: Sequence[tuple[Fact, Fact]], *, reason: str, by: Person, at: datetime
+) -> None:
+    """Store corrections, and let the facts that ended with a 组织关系 follow its end.
+
+    These shrink before the stays move and grow afterwards, so that no step has an overlap.
+    """
+    extended = []
+    for stay, copy in changes:
+        if stay.kind is not FactKind.AFFILIATION or stay.until is None or copy.until is None:
+            continue
+        if copy.until < stay.until:
+            end_earlier(stay, copy.until, reason=reason, by=by, at=at)
+        elif copy.until > stay.until:
+            if stay.left_basis or len(changes) > 1:  # else the stay did not end with a transfer
+                refuse_former_member(member, facts_of(member.id), copy.until + ONE_DAY)
+            extended.append((stay, copy))
+    _replace(member, changes, reason=reason, by=by, at=at)
+    for stay, copy in extended:
+        with checked_change(member, by=by, at=at):
+            reopen_ended(stay, copy, reason=reason, by=by, at=at)
+
+
+def _other_halves(stay: Fact, correction: Fact, *, by: Person, at: datetime) -> Iterator[tuple[Fact, Fact]]:
+    """Yield each adjoining stay with a copy that adjoins the correction. Raises RuleBroken for an impossible date."""
+    for old, new in moves_of(stay):
+        field = "since" if stay is new else "until"
+        since = correction.since if stay is new else correction.until and correction.until + ONE_DAY
+        if since is None or since == new.since:
+            continue
+        unit = unit_of(correction if stay is old else old)
+        if unit and unit.ended_on and eve(since) > unit.ended_on:
+            raise RuleBroken(f"{unit.short_name}已于{day(unit.ended_on)}撤销或并入其他组织，不能留到那以后。", field)
+        other = old if stay is new else new
+        copy = copy_of(other, until=other.until, by=by, at=at)
+        if stay is new:
+            copy.until = eve(since)
+        else:
+            copy.since, copy.is_rough = since, False
+        if copy.since > min(copy.until or date.max, local_day(at)):
+            raise RuleBroken(f"{span_text(other)}的{fact_text(other)}就一天也不剩了，请核对日期。", field)
+        yield other, copy
+
+
+def _needs_office(member: Member, fact: Fact, correction: Fact) -> bool:
+    """Return whether a correction changes the branch, or the start at a former branch."""
+    changes_former_start = fact.unit_id != member.branch_id and correction.since != fact.since
+    return correction.unit_id != fact.unit_id or changes_former_start
+
+
+def withdraw_fact(member: Member, fact: Fact, reason: str, *, by: Person, at: datetime) -> None:
+    """Withdraw a fact that was entered by mistake. It stays visible as withdrawn.
+
+    Only the latest 组织关系 and the latest 党小组 can be withdrawn, which reopens the previous one. If the member has
+    left the town, only the departure is withdrawn.
+    """
+    if fact.kind is FactKind.JOINED and len(valid_facts(facts_of(member.id), fact.kind)) == 1:
+        raise RuleBroken("“加入党组织”不能撤回，只能更正日期。")
+    _refuse_earlier_stay(fact)
+    has_left = fact.kind is FactKind.AFFILIATION and fact.until
+    correction = copy_of(fact, until=None, by=by, at=at) if has_left else None
+    _replace(member, [(fact, correction)], reason=reason, by=by, at=at)
+
+
+def _refuse_earlier_stay(fact: Fact) -> None:
+    same_kind = valid_facts(facts_of(fact.member_id), fact.kind)
+    if fact.kind in (FactKind.AFFILIATION, FactKind.GROUP) and fact in same_kind[:-1]:
+        raise RuleBroken(f"后面还有{day(same_kind[-1].since)}起的{fact_text(same_kind[-1])}，请先撤回那一条。")
+
+
+def _replace(
+    member: Member, changes: Sequence[tuple[Fact, Fact | None]], reason: str, *, by: Person, at: datetime
+) -> None:
+    """Supersede each fact by its correction, or withdraw it if that is None, and log the changes.
+
+    Withdrawing the first fact, or removing the end of a 组织关系, reopens the facts that were ended at the same moment.
+    """
+    fact, correction = changes[0]
+    is_affiliation = fact.kind is FactKind.AFFILIATION
+    with checked_change(member, by=by, at=at, reason_to_cut_groups=reason if is_affiliation else ""):
+        if correction and fact.kind is FactKind.JOINED:
+            renew_estimate(member, correction, by=by, at=at)
+        for old, new in reversed(changes):
+            supersede(old, reason, *filter(None, [new]), at=at)
+        removes_departure = is_affiliation and fact.until and correction and correction.until is None
+        if correction is None or removes_departure:
+            reopen_ended(fact, correction, reason=reason, by=by, at=at)
+    member.bump_version()
+    for old, new in changes:
+        audit_log(
+            "member.fact_corrected",
+            by=by,
+            about=member.reference,
+            fact=fact_text(new or old),
+            old=span_text(old),
+            new=span_text(new) if new else "撤回",
+            reason=reason,
+        )
