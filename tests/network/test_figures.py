@@ -10,8 +10,8 @@ from tests.support.days import ago
 from tests.support.helpers import cases
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.members.corrections.actions import withdraw_fact
 from xiqiao.members.facts import FactKind as K
-from xiqiao.members.register.corrections import withdraw_fact
 from xiqiao.network.figures import NO_BIRTH, UNKNOWN, band_labels, summary_text, tables
 
 

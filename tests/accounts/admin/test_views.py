@@ -16,9 +16,9 @@ from xiqiao.accounts.queries import can_sign_in, member_of_account
 from xiqiao.audit.models import Entry
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.members.corrections.actions import withdraw_fact
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.models import Standing
-from xiqiao.members.register.corrections import withdraw_fact
 from xiqiao.members.register.fact_queries import facts_of
 
 NEW = {"login": "huang.ying", "name": "黄莺", "phone": "１３８ 0000-2001", "unit_id": "4"}

@@ -13,8 +13,8 @@ from tests.support.log import logged
 from tests.support.undo import undo_link
 from xiqiao.calendar.replies.sign_ups import count_taken, promote, withdraw_departed
 from xiqiao.core.clock import now, today
+from xiqiao.members.corrections.actions import withdraw_fact
 from xiqiao.members.facts import FactKind
-from xiqiao.members.register.corrections import withdraw_fact
 
 
 def die(name):

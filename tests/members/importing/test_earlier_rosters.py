@@ -17,10 +17,10 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance.rolls import call_roll
 from xiqiao.meetings.yearbook.member_figures import member_figures
+from xiqiao.members.corrections.actions import correct_fact
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.models import Fact, PostKind
 from xiqiao.members.posts.actions import leave_post, withdraw_post
-from xiqiao.members.register.corrections import correct_fact
 from xiqiao.members.register.fact_actions import copy_of
 from xiqiao.members.register.fact_queries import facts_of
 

@@ -4,9 +4,9 @@ from tests.members.people import enrol, enter
 from tests.organisation.helpers import group_of
 from tests.support.cast import unit
 from xiqiao.core.clock import now, today
+from xiqiao.members.corrections.actions import correct_fact, withdraw_fact
 from xiqiao.members.facts import FactKind as K
 from xiqiao.members.facts import LeftOutClass, LeftOutScope, valid_facts
-from xiqiao.members.register.corrections import correct_fact, withdraw_fact
 from xiqiao.members.register.fact_actions import copy_of
 from xiqiao.members.register.fact_queries import facts_of
 

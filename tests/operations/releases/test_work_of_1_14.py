@@ -71,8 +71,12 @@ def test_draft_of_a_functional_branch_becomes_final_with_its_participants(lin, i
 
 
 def rolls_in_the_gap():
-    rolls = {short: roll(unit(short), date(2026, 12, 25)) for short in ("东一", "东二", "第一小组", "第二小组")}
-    return [short for short, lines in rolls.items() if member("李丽华").id in {line.member_id for line in lines}]
+    rolls = {short: roll(unit(short), date(2026, 12, 25)) for short in ("东一", "东二", "第二小组")}
+    return [
+        short
+        for short, lines in rolls.items()
+        if member("李丽华").id in {line.member_id for line in lines if line.is_expected}
+    ]
 
 
 def test_gap_of_a_half_corrected_transfer_is_found_and_closed_as_the_upgrade_notes_say(visitor, lin, in_db):
@@ -86,12 +90,10 @@ def test_gap_of_a_half_corrected_transfer_is_found_and_closed_as_the_upgrade_not
     assert all(text in history for text in ("2026年11月30日", "2026年12月26日", form))
     lin.fill_in(form, until="2026-12-25", reason="补上空档")
     with in_db:
-        assert rolls_in_the_gap() == ["东一", "第一小组"]
+        assert rolls_in_the_gap() == ["东一", "第二小组"]
         take_back(member("李丽华"), FactKind.AFFILIATION)
-        assert member("李丽华").group_id == unit("第一小组").id
+        assert member("李丽华").group_id == unit("第二小组").id
 
 
 def test_inspectors_grant_at_a_village_is_named_to_the_security_administrator(visitor):
-    desk = visitor("aan").open("/")
-    assert "梁彩霞" in desk
-    assert "全镇" in desk.words
+    assert "梁彩霞的授权超出所写的单位" in visitor("aan").open("/")

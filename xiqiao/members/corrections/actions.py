@@ -9,10 +9,10 @@ from xiqiao.core.clock import local_day
 from xiqiao.core.dates import ONE_DAY, eve
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.members.corrections.ended_facts import end_earlier, reopen_ended
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.models import Fact, Member
 from xiqiao.members.register.affiliations import refuse_former_member
-from xiqiao.members.register.ended_facts import end_earlier, reopen_ended
 from xiqiao.members.register.fact_actions import (
     checked_change,
     copy_of,

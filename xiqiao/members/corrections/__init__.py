@@ -1,0 +1,1 @@
+"""Correcting and withdrawing the dated facts of members."""
