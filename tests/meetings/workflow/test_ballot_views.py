@@ -20,7 +20,7 @@ from xiqiao.core.db import db
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.workflow.content import digest_now
 from xiqiao.meetings.workflow.desk import REGISTRATION_SOURCE
-from xiqiao.meetings.workflow.new_committee import term_notice
+from xiqiao.meetings.workflow.new_committee import ballots_url, term_notice
 from xiqiao.members.models import PostKind
 
 PAGE = "/meetings/1/ballots"
@@ -114,3 +114,7 @@ def test_answer_in_a_final_record_changes_no_paper_and_is_logged_once(feng, in_d
     feng.fill_in(PAGE)
     assert (in_db(answer), len(in_db(lambda: logged("vote.explained")))) == (False, 1)
     assert frozen() == before
+
+
+def test_link_to_the_question_is_only_for_keepers_of_the_record(as_recorder):
+    assert [bool(ballots_url(started(short))) for short in ("东一", "西一")] == [True, False]

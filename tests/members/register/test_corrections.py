@@ -128,3 +128,38 @@ def test_corrected_group_moves_the_previous_one_only_within_its_branch():
     assert [span[2] for span in spans(member, K.GROUP)] == [31, 21, None]
     correct(member, K.AFFILIATION, since=ago(10))
     assert [span[1:] for span in spans(member, K.GROUP)[1:]] == [(str(ago(30)), 11), (str(ago(10)), None)]
+
+
+def test_gap_between_two_groups_is_no_move():
+    member, group = grouped("莫间断")
+    correct(member, K.GROUP, until=ago(40))
+    enter(member, K.GROUP, str(ago(20)), place=group)
+    correct(member, K.GROUP, since=ago(10))
+    assert [span[2] for span in spans(member, K.GROUP)] == [40, None]
+
+
+def test_fact_that_was_withdrawn_after_the_transfer_stays_withdrawn():
+    member, _ = grouped("莫撤组")
+    transfer(member, "西一", 20)
+    take_back(member, K.GROUP)
+    correct(member, K.AFFILIATION, since=ago(10))
+    assert spans(member, K.GROUP) == []
+
+
+def test_stay_between_two_transfers_moves_only_the_facts_that_ended_with_it():
+    enter(member := enrol("莫居中"), K.AWAY, str(ago(50)))
+    transfer(member, "东二", 30)
+    transfer(member, "东一", 20)
+    correct(member, K.AFFILIATION, 1, since=ago(35), until=ago(25))
+    correct(member, K.AFFILIATION, since=ago(10))
+    assert [span[2] for span in spans(member, K.AFFILIATION)] == [36, 11, None]
+    assert spans(member, K.AWAY)[0][2] == 36
+    take_back(member, K.AFFILIATION)
+    assert spans(member, K.AWAY)[0][2] == 36
+
+
+def test_end_that_was_entered_with_a_new_start_is_withdrawn_alone():
+    transfer(member := enrol("莫两头"), "东二", 30)
+    correct(member, K.AFFILIATION, since=ago(25), until=ago(5))
+    take_back(member, K.AFFILIATION)
+    assert [span[2] for span in spans(member, K.AFFILIATION)] == [26, None]

@@ -47,7 +47,8 @@ def reopen_ended(fact: Fact, correction: Fact | None, *, reason: str, by: Person
     the 组织关系 would return to a dissolved unit.
     """
     last_day = (correction and fact.until) or eve(fact.since)
-    for original, latest in _superseded_with(fact, _moments_of_move(fact, at_end=correction is not None)):
+    moments = _moments_of_move(fact, at_end=correction is not None)
+    for original, latest in _superseded_with(fact, moments):
         if correction and latest.until and latest.until < fact.since:  # it ended with an earlier stay
             continue
         until = min(filter(None, (original.until, (correction or fact).until)), default=None)
@@ -55,7 +56,8 @@ def reopen_ended(fact: Fact, correction: Fact | None, *, reason: str, by: Person
             continue
         reopened = [] if until and until < latest.since else [copy_of(latest, until=until, by=by, at=at)]
         if latest.superseded_at is None:
-            if latest.until == last_day or latest.replaces_id == original.id:
+            is_uncorrected = latest.replaces_id == original.id and original.superseded_at == min(moments)
+            if latest.until == last_day or is_uncorrected:
                 supersede(latest, reason, *reopened, at=at)
         elif reopened and (latest is original or latest.since > last_day):  # it was withdrawn, not shortened
             reopened[0].replaces_id = latest.id
