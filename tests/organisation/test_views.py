@@ -112,7 +112,9 @@ def test_merger_form_moves_the_members_and_can_be_undone(visitor, in_db):
         assert "已经撤销或并入" in person.open(f"/units/{SECOND}/{action}", status=409)
     assert "撤回这次办理" not in visitor("feng").open(f"/units/{SECOND}")
     person.submit(page, f"{path}/withdrawal", status=303)
-    assert "已撤回：" in person.open(f"/units/{SECOND}")
+    page = person.open(f"/units/{SECOND}")
+    assert "已撤回：" in page
+    assert "请核对日历" in page
     with in_db:
         assert logged("unit.ended")[-1][:3] == logged("unit.merger_undone")[-1][:3] == "林素芬"
     assert in_db(lambda: member("谭永福").branch_id) == SECOND
