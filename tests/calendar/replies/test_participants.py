@@ -6,17 +6,18 @@ from tests.calendar.answers import enter as sign_up
 from tests.calendar.answers import excuse, replies
 from tests.calendar.helpers import loaded, published
 from tests.members.people import appoint, enrol, enter, take_part, transfer
-from tests.organisation.helpers import branch
+from tests.organisation.helpers import branch, change
 from tests.support.cast import account, member, unit
 from tests.support.days import ago
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.planning.invitations import invitations_of, join
 from xiqiao.calendar.replies.participants import expected_people
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.roles import Role
 from xiqiao.demo.township import Character, open_cast_account, units_by_short_name
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import PostKind
+from xiqiao.organisation.models import UnitKind
 
 pytestmark = pytest.mark.usefixtures("context")
 ESTATE = "樵园花园"
@@ -104,6 +105,16 @@ def test_participant_stays_listed_after_a_transfer_but_not_after_death():
     enter(member("谭永福"), FactKind.DIED, str(ago(1)))
     assert listed(ESTATE) == {"冼婉仪", "苏雪梅"}
     assert excuse(published(ESTATE, wants_reply=True), "苏雪梅").reason == "外出务工"
+
+
+def test_sign_in_sheet_has_the_participants_but_not_the_former_members_of_the_branch(visitor):
+    estate = branch("西苑", kind=UnitKind.RESIDENTIAL_BRANCH)
+    enrol("陆阿金", short="西苑")
+    transfer(member("陆阿金"), "西一", days=3)
+    change(estate, is_functional=True, since=today(), basis="批复")
+    take_part("麦小苗", short="西苑")
+    sheet = clerk_of(visitor, "西苑").open(f"/calendar/events/{published('西苑').id}/sign-in-sheet")
+    assert ("麦小苗" in sheet, "陆阿金" in sheet) == (True, False)
 
 
 def test_branch_with_only_hosted_members_expects_nobody():

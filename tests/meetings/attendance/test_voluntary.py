@@ -49,6 +49,7 @@ def test_pasted_minutes_and_the_yearbook_count_and_name_those_who_came(visitor, 
         assert (loaded(1).expected, loaded(1).present) == (None, 3)
         book = str(yearbook_papers(Yearbook(unit(ESTATE), 2026, today()), ""))
     assert [text in book for text in ("参加 3 人", "应到 0", "郭美玲")] == [True, False, True]
+    assert "功能型党支部不计应开次数" in book
     assert "2018-07-01" not in book, "the day on which she joined the Party is for her own branch"
 
 
@@ -71,6 +72,7 @@ def test_record_of_a_superior_copies_the_leaves_of_members_but_not_of_participan
         excuse(event, name, "值班")
     (meeting,) = start_record(outlined("樵园社区", day=today(), starts="14:30"), event=event, at=event.ends_at)
     assert {line.name: line.note for line in meeting.attendance} == {"陆阿金": "值班", "冼婉仪": ""}
+    assert meeting.roll_figures["expected"] == 1
 
 
 def test_committee_of_a_functional_branch_names_its_absentees(context):
