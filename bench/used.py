@@ -38,7 +38,9 @@ def main(folder: str = "") -> None:
         stack.callback(drop, settings)
         copy = copied(settings.instance)
         stack.callback(drop, copy)
-        new, used = stack.enter_context(serving(settings)), stack.enter_context(serving(copy))
+        # With two processes, the measured requests could reach the one that the office has hardly used.
+        new = stack.enter_context(serving(settings, processes=1))
+        used = stack.enter_context(serving(copy, processes=1))
         visits = open_every_kind(used, create_app(copy), [OFFICE])
         print(f"{f'CPU ms, after {len(visits)} pages':28}{'new':>7}{'used':>7}{'ratio':>7}")
         for name, (login, path) in PAGES.items():
