@@ -1,7 +1,7 @@
 """Reader of a 接龙 that is pasted from a group chat. It only proposes; the secretary sees each line and decides."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from xiqiao.calendar.models import Answer
@@ -51,6 +51,24 @@ class ChainLine:
         return self.answer is not Answer.ATTEND
 
 
+@dataclass(frozen=True)
+class _PastedLine:
+    """Line of the pasted text, split at the names of the roll."""
+
+    text: str
+    names: list[str]
+    #: Words before the first name, and after each. Without a name, all words count as coming after it.
+    around_names: list[str]
+    #: For a heading, the answer that the names below it may have.
+    heading: Answer | None
+    is_example: bool
+    is_above_list: bool
+
+    @property
+    def is_remark(self) -> bool:
+        return not self.names and (self.heading is not None or self.is_example or self.is_above_list)
+
+
 def read_chain(text: str, names: Mapping[int, str], unit_names: Iterable[str] = ()) -> list[ChainLine]:
     """Return the lines below the notice. `names` is the roll by id; `unit_names` may stand beside a name.
 
@@ -60,40 +78,73 @@ def read_chain(text: str, names: Mapping[int, str], unit_names: Iterable[str] = 
     ids_by_name = grouped_rows((_plain(name).partition("(")[0], key) for key, name in names.items())
     any_name = re.compile("|".join(map(re.escape, sorted(ids_by_name, key=len, reverse=True))) or "(?!)")
     unit_names = sorted(unit_names, key=len, reverse=True)
-    text_lines = [line.strip() for line in text.rpartition(CHAIN_PROMPT)[2].splitlines()]
-    list_start = next((place for place, line in enumerate(text_lines) if numbering_of(line)), 0)
     lines = []
     is_below_leave = False
-    for place, line in enumerate(text_lines):
+    for pasted in _pasted_lines(text, any_name):
+        if pasted.heading:
+            is_below_leave = pasted.heading is Answer.EXCUSED
+        if pasted.is_remark:
+            lines.append(ChainLine(pasted.text, is_remark=True))
+            continue
+        line = _with_answer(pasted, unit_names, is_below_leave=is_below_leave)
+        lines += [replace(line, member_ids=tuple(ids_by_name[name])) for name in pasted.names] or [line]
+    return _without_earlier_answers(lines)
+
+
+def _pasted_lines(text: str, any_name: re.Pattern[str]) -> Iterator[_PastedLine]:
+    """Yield the lines below the notice that have any words."""
+    lines = [line.strip() for line in text.rpartition(CHAIN_PROMPT)[2].splitlines()]
+    list_start = next((place for place, line in enumerate(lines) if numbering_of(line)), 0)
+    for place, line in enumerate(lines):
         numbering = numbering_of(line)
         words = _plain(line[numbering.end() :] if numbering else line).removeprefix("#接龙")
         if not words:
             continue
         is_example = line.startswith("例")  # WeChat puts one above the first name
-        named = [] if is_example else list(dict.fromkeys(any_name.findall(words)))
-        is_heading = _is_leave_heading(words, is_entry=bool(named or numbering or is_example))
-        if not (named or numbering or is_example):
-            is_heading = is_heading or _is_unknown_heading(words, is_within_list=place > list_start)
-        is_other_heading = bool(ATTENDING_HEADING.fullmatch(words))
-        is_heading = is_heading and not is_other_heading
-        is_below_leave = is_heading or (is_below_leave and not is_other_heading)
-        if not named and (is_heading or is_other_heading or is_example or place < list_start):
-            lines.append(ChainLine(line, is_remark=True))
-            continue
-        before, *after = any_name.split(words) if named else ("", words)
-        for unit_name in unit_names:
-            before = before.replace(unit_name, "")
-        answer, reason = _answer_in(before, " ".join(after), is_of_one=len(named) <= 1)
-        if not named:
-            answer, reason = Answer.EXCUSED if "请假" in words else Answer.ATTEND, ""
-        if place < list_start and named and before.strip() and not is_heading:  # 如需请假请联系王芳
-            answer, reason = None, ""
-        is_doubtful = is_below_leave or bool(DOUBT.search("".join((before, *after))))
-        is_doubtful |= place < list_start and answer is None  # 联系人：王芳
-        if is_doubtful and answer is Answer.ATTEND:
-            answer = None
-        people = [tuple(ids_by_name[name]) for name in named] or [()]
-        lines += [ChainLine(line, ids, answer, reason, is_doubtful=is_doubtful) for ids in people]
+        names = [] if is_example else list(dict.fromkeys(any_name.findall(words)))
+        is_entry = bool(names or numbering or is_example)
+        yield _PastedLine(
+            text=line,
+            names=names,
+            around_names=any_name.split(words) if names else ["", words],
+            heading=_heading_answer(words, is_entry=is_entry, is_within_list=place > list_start),
+            is_example=is_example,
+            is_above_list=place < list_start,
+        )
+
+
+def _heading_answer(words: str, *, is_entry: bool, is_within_list: bool) -> Answer | None:
+    """Return the answer that a heading may give to the names below it; None if the line is no heading."""
+    if ATTENDING_HEADING.fullmatch(words):
+        return Answer.ATTEND
+    is_unknown = not is_entry and _is_unknown_heading(words, is_within_list=is_within_list)
+    return Answer.EXCUSED if is_unknown or _is_leave_heading(words, is_entry=is_entry) else None
+
+
+def _with_answer(line: _PastedLine, unit_names: Sequence[str], *, is_below_leave: bool) -> ChainLine:
+    """Return the line with the answer to propose, but without its people. A doubtful line never proposes 参加."""
+    before, *after = line.around_names
+    for unit_name in unit_names:
+        before = before.replace(unit_name, "")
+    answer, reason = _written_answer(line, before, " ".join(after))
+    may_be_notice = line.is_above_list and answer is None  # 联系人：王芳
+    is_doubtful = is_below_leave or may_be_notice or bool(DOUBT.search("".join((before, *after))))
+    if is_doubtful and answer is Answer.ATTEND:
+        answer = None
+    return ChainLine(line.text, answer=answer, reason=reason, is_doubtful=is_doubtful)
+
+
+def _written_answer(line: _PastedLine, before: str, after: str) -> tuple[Answer | None, str]:
+    """Return answer and reason from the words before and after the line's first name."""
+    if not line.names:
+        return Answer.EXCUSED if "请假" in after else Answer.ATTEND, ""
+    if line.is_above_list and before.strip() and line.heading is not Answer.EXCUSED:  # 如需请假请联系王芳
+        return None, ""
+    return _answer_in(before, after, is_of_one=len(line.names) == 1)
+
+
+def _without_earlier_answers(lines: Sequence[ChainLine]) -> list[ChainLine]:
+    """Return the lines, leaving all but the last line of each person to the secretary."""
     last_places = {line.member_ids: place for place, line in enumerate(lines)}
     return [
         replace(line, answer=None, is_doubtful=True)
