@@ -8,11 +8,8 @@ from tests.calendar.helpers import drawn_up, invited, published
 from tests.support.actions import cancel_event, plan_event
 from tests.support.cast import one, unit
 from tests.support.days import soon
-from xiqiao.calendar.events.queries import (
-    place_called,
-    units_to_join,
-    units_to_plan_for,
-)
+from xiqiao.calendar.events.queries import units_to_join, units_to_plan_for
+from xiqiao.calendar.events.venues import place_called
 from xiqiao.calendar.models import Event, Theme
 from xiqiao.calendar.search import days_found, events_found
 from xiqiao.calendar.themes.queries import default_title, kind_finder, kind_of, kinds, usual_theme

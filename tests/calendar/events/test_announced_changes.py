@@ -3,8 +3,8 @@
 from datetime import date
 
 from tests.calendar.helpers import at, published
-from xiqiao.calendar.events.actions import tell_change
 from xiqiao.calendar.events.announced_changes import change_sentence, changes_for, merged_changes
+from xiqiao.calendar.events.announcing import tell_change
 from xiqiao.calendar.models import Change, Event, EventChange
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.dates import ONE_DAY

@@ -11,7 +11,7 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.announcements.card_schedule import DAYS_ON_CARD, is_closed
 from xiqiao.calendar.days.texts import event_time_text, month_day
-from xiqiao.calendar.events.actions import is_first_place, tell_change
+from xiqiao.calendar.events.announcing import is_first_place, tell_change
 from xiqiao.calendar.events.halls import halls_of, may_meet_in_halls_of
 from xiqiao.calendar.feeds.revisions import is_in_feeds, revise_entries
 from xiqiao.calendar.models import Change, Event, EventState

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from flask import url_for
 
 from xiqiao.calendar.days.texts import event_time_text
-from xiqiao.calendar.events.actions import tell_change
+from xiqiao.calendar.events.announcing import tell_change
 from xiqiao.calendar.events.halls import local_place_text
 from xiqiao.calendar.joint_days import guests_apart_from
 from xiqiao.calendar.models import Change, Event, EventState

@@ -17,7 +17,8 @@ from xiqiao.accounts.models import Account
 from xiqiao.calendar.bulk.queries import units_in_acts
 from xiqiao.calendar.days.recurrence import Occurrence, Repeat, longer_period
 from xiqiao.calendar.days.texts import event_time_text, short_day
-from xiqiao.calendar.events.actions import apply_plan, drop_events, tell_change
+from xiqiao.calendar.events.actions import apply_plan, drop_events
+from xiqiao.calendar.events.announcing import tell_change
 from xiqiao.calendar.events.halls import own_halls
 from xiqiao.calendar.events.series import Series, after_first_period, occurrences, units_served_before
 from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState

@@ -1,0 +1,92 @@
+"""Venues of events: a unit's hall, and the place that a typed or imported name means."""
+
+import re
+from collections.abc import Iterable, Sequence
+
+from sqlalchemy import func, literal
+
+from xiqiao.calendar.events.queries import FIRST_LEVEL
+from xiqiao.calendar.events.series import Series
+from xiqiao.calendar.models import Event
+from xiqiao.core.db import db
+from xiqiao.core.text.lists import grouped_rows
+from xiqiao.organisation.models import VILLAGES, Unit, UnitKind
+from xiqiao.organisation.queries import village_of
+from xiqiao.resources.models import Place, PlaceKind
+from xiqiao.resources.queries import places, venues
+
+#: Kinds of places that the whole town visits.
+_SIGHTS = (PlaceKind.RED_SITE, PlaceKind.THEME_PARK, PlaceKind.PARTY_SCHOOL)
+#: Words that may follow the name of a place. The alternatives: any remark after a space, comma or bracket; a numbered
+#: floor or room (二楼); a kind of room (会议室); a hall.
+ROOM = re.compile(r"[\s，,、（(].*|第?[\d一二三四五六七八九十]+[楼层号室].*|(会议|活动|阅览)室.*|报告厅|大厅|讲堂")
+
+
+def hall_of(unit: Unit) -> Place | None:
+    """Return the unit's own 党群服务站 or 党群服务中心; else that of its village, if that has exactly one."""
+    halls = (PlaceKind.SERVICE_CENTRE, PlaceKind.SERVICE_STATION)
+    if own_hall := db.session.scalar(places().where(Place.unit_id == unit.id, Place.kind.in_(halls)).limit(1)):
+        return own_hall
+    village = village_of(unit)
+    shared = db.session.scalars(places().where(Place.unit_id == village.id, Place.kind.in_(halls))).unique().all()
+    return shared[0] if village.kind in VILLAGES and len(shared) == 1 else None
+
+
+def place_meant(namesakes: Sequence[Place], unit: Unit | None) -> Place | None:
+    """Return the place that the unit means by a typed or imported name; None if the name stays as words.
+
+    This is the unit's own, or that of the nearest unit above it. Any other place must be the only one of its name,
+    and be known to the unit. Without a unit, the oldest place counts.
+    """
+    if unit is None:
+        return min(namesakes, key=lambda place: place.id, default=None)
+    if own_places := [place for place in namesakes if place.unit.contains(unit)]:
+        return min(own_places, key=lambda place: (-place.unit.depth, place.id))
+    return namesakes[0] if len(namesakes) == 1 and _is_known_to(namesakes[0], unit) else None
+
+
+def _is_known_to(place: Place, unit: Unit) -> bool:
+    """Return false for another village's room whose name does not say whose it is, such as 党员活动室."""
+    if place.kind in _SIGHTS or place.unit.kind is UnitKind.PARTY_OFFICE or _is_named_after(place, place.unit):
+        return True
+    village = village_of(place.unit)
+    return village.kind not in FIRST_LEVEL or village.contains(unit) or _is_named_after(place, village)
+
+
+def _is_named_after(place: Place, unit: Unit) -> bool:
+    """Return whether the name has the unit's first two characters, as 樵西文化楼 has those of 樵西村."""
+    return unit.short_name[:2] in place.name
+
+
+def place_called(text: str, unit: Unit | None = None, chosen: Place | None = None) -> tuple[Place | None, str]:
+    """Split a text into the place that the unit means by it and the room that follows.
+
+    The longest name wins, and a place that is `chosen` already wins over its namesakes. Return (None, text) if the
+    text begins with no such place, or goes on with words that are no room.
+    """
+    for namesakes in _places_beginning(text):
+        if place := chosen if chosen in namesakes else place_meant(namesakes, unit):
+            room = text.removeprefix(place.name)
+            return (place, room.lstrip("，,、 ")) if not room or ROOM.fullmatch(room) else (None, text)
+    return None, text
+
+
+def _places_beginning(text: str) -> Iterable[list[Place]]:
+    """Return the venues whose names begin the text, grouped by name, the longest name first."""
+    if not text:
+        return []
+    is_prefix = func.substr(literal(text), 1, func.length(Place.name)) == Place.name
+    longest_first = venues().where(is_prefix).order_by(None).order_by(func.length(Place.name).desc())
+    return grouped_rows((place.name, place) for place in db.session.scalars(longest_first).unique()).values()
+
+
+def place_field_text(planned: Event | Series) -> str:
+    """Return place and room as one text, for a form without the list of places."""
+    return "，".join(filter(None, (planned.place.name if planned.place else "", planned.place_words)))
+
+
+def edited_place(text: str, unit: Unit, planned: Event | Series) -> tuple[Place | None, str]:
+    """Return place and room for a field that showed `place_field_text`. An unchanged text keeps both."""
+    if text == place_field_text(planned):
+        return planned.place, planned.place_words
+    return place_called(text, unit, planned.place)
