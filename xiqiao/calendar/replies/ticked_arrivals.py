@@ -1,0 +1,74 @@
+"""Entering and removing the arrivals (到场) that an organiser ticked in the list."""
+
+from collections.abc import Sequence
+
+from flask import request
+from flask_login import current_user
+
+from xiqiao.calendar.models import Event
+from xiqiao.calendar.replies import actions as replies
+from xiqiao.calendar.replies.arrivals import (
+    arrive,
+    run_arrival_hooks,
+    undo_arrival,
+)
+from xiqiao.calendar.replies.attendance_list import AttendanceList, own_attendance_list
+from xiqiao.calendar.replies.lookups import ticked_members
+from xiqiao.calendar.replies.participants import (
+    people_who_came,
+)
+from xiqiao.core.clock import now
+from xiqiao.core.display.formatting import first_five
+from xiqiao.members.models import Member
+
+
+def enter_ticked_arrivals(event: Event) -> str:
+    """Store the arrivals of the ticked members. Return how many were added, and what follows for the record."""
+    attendance = own_attendance_list(event)
+    arrived = set(people_who_came(event))
+    ticked = ticked_members(attendance.people)
+    absent = _recorded_as_absent(attendance, ticked, arrived)
+    on_leave = [member for member in _on_unseen_leave(event, ticked) if member not in absent]
+    members = [member for member in ticked if member not in (*absent, *on_leave)]
+    for member in members:
+        arrive(event, member, by=current_user, at=now())
+    count = sum(member not in arrived or member.id not in attendance.arrived_ids for member in members)
+    message = f"已登记 {count} 人到场。"
+    if on_leave:
+        message += f"{first_five(member.name for member in on_leave)}刚请了假，不在其内；来了的请点名字。"
+    if absent:
+        message += f"{first_five(member.name for member in absent)}在会议记录里是缺席，不在其内；来了的请在记录里改。"
+    # A tick also confirms a scan at the door, which by itself changes no mark of a record.
+    return message + "".join(run_arrival_hooks(event, [member.id for member in members], by=current_user, at=now()))
+
+
+def remove_ticked_arrivals(event: Event) -> str:
+    """Undo the arrivals of the ticked members. Return how many were removed, and what follows for the record."""
+    attendance = own_attendance_list(event)
+    arrived_ids = {member.id for member in people_who_came(event)} | (attendance.arrived_ids - attendance.recorded_ids)
+    members = [member for member in ticked_members(attendance.people) if member.id in arrived_ids]
+    for member in members:
+        undo_arrival(event, member, by=current_user)
+    consequences = run_arrival_hooks(event, [member.id for member in members], by=current_user, at=now())
+    return f"已撤销 {len(members)} 人的到场。{''.join(consequences)}"
+
+
+def _on_unseen_leave(event: Event, members: Sequence[Member]) -> list[Member]:
+    """Return the members who asked for leave after the page was drawn, so that 全选 could not leave them out."""
+    drawn_at = request.form.get("seen")
+    return [
+        row.member for row in replies.summary_of(event, members).excused if drawn_at and row.at.isoformat() > drawn_at
+    ]
+
+
+def _recorded_as_absent(attendance: AttendanceList, members: Sequence[Member], arrived: set[Member]) -> list[Member]:
+    """Return the ticked members whose absence in a record stays. Only a press for one person changes it.
+
+    A complete record does not even follow that, if the list had the arrival before.
+    """
+    return [
+        member
+        for member in members
+        if member.id in attendance.absent_ids
+        and (len(members) > 1 or (member.id in attendance.recorded_ids and member in arrived))
+    ]
