@@ -9,10 +9,10 @@ from tests.support.actions import cancel_event, plan_event
 from tests.support.cast import one, unit
 from tests.support.days import soon
 from xiqiao.calendar.events.queries import units_to_join, units_to_plan_for
-from xiqiao.calendar.events.venues import place_called
 from xiqiao.calendar.models import Event, Theme
 from xiqiao.calendar.search import days_found, events_found
 from xiqiao.calendar.themes.queries import default_title, kind_finder, kind_of, kinds, usual_theme
+from xiqiao.calendar.venues import place_called
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import today
 from xiqiao.core.dates import ONE_DAY

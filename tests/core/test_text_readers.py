@@ -10,9 +10,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from xiqiao.appraisal.rubrics import criteria
+from xiqiao.calendar.chains.lines import read_chain
 from xiqiao.calendar.days.holiday_notice import read_notice
 from xiqiao.calendar.importing.days import planned_days, split_days
-from xiqiao.calendar.replies.chain import read_chain
 from xiqiao.core.dates import parse_day
 from xiqiao.core.text.names import is_among, registered_name
 from xiqiao.core.times.times_of_day import parse_minutes

@@ -11,9 +11,9 @@ from tests.support.days import soon
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.calendar.announcements.pictures import notice_picture
 from xiqiao.calendar.announcements.texts import event_text
+from xiqiao.calendar.chains.times import other_time_line
 from xiqiao.calendar.events.announced_changes import last_correction
 from xiqiao.calendar.queries import changes_of
-from xiqiao.calendar.replies.chain_times import other_time_line
 from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD
 from xiqiao.core.clock import now
 from xiqiao.core.db import db

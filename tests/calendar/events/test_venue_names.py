@@ -7,9 +7,9 @@ from tests.calendar.importing.helpers import YEAR, plan_of_office
 from tests.support.actions import cancel_event, restore_event
 from tests.support.batches import confirmed, rolled_back
 from tests.support.cast import one, unit
-from xiqiao.calendar.events.venues import place_called
 from xiqiao.calendar.importing.rows import PlanRegister
 from xiqiao.calendar.models import Event
+from xiqiao.calendar.venues import place_called
 from xiqiao.core.db import db
 from xiqiao.resources.models import Place, PlaceKind
 

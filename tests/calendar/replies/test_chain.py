@@ -11,9 +11,9 @@ from tests.support.cast import account
 from tests.support.days import ago
 from tests.support.helpers import cases
 from xiqiao.calendar.announcements.texts import event_text
+from xiqiao.calendar.chains.lines import read_chain
+from xiqiao.calendar.chains.times import other_time_line
 from xiqiao.calendar.replies.actions import summary_of
-from xiqiao.calendar.replies.chain import read_chain
-from xiqiao.calendar.replies.chain_times import other_time_line
 from xiqiao.calendar.replies.participants import expected_people
 
 ROLL = {1: "李明", 2: "李明华", 3: "何秀英", 4: "何秀英", 5: "王芳"}

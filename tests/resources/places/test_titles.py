@@ -10,8 +10,8 @@ from tests.imports.staged import open_questions, reasons, taken_in
 from tests.support.batches import actions, confirmed, outcomes, rolled_back
 from tests.support.cast import one, unit
 from tests.support.days import ago, soon
-from xiqiao.calendar.events.venues import place_called
 from xiqiao.calendar.models import Event
+from xiqiao.calendar.venues import place_called
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action
 from xiqiao.resources.actions import add_resource

@@ -16,12 +16,12 @@ from xiqiao.calendar.announcements.texts import (
     public_news_text,
     topic_label,
 )
+from xiqiao.calendar.chains.lines import CHAIN_PROMPT
 from xiqiao.calendar.days.texts import month_day, period_text, time_text, weekday
 from xiqiao.calendar.events.announced_changes import recent_corrections
 from xiqiao.calendar.events.texts import make_up_day_note
 from xiqiao.calendar.events.topics import topics_text
 from xiqiao.calendar.models import Event, EventState
-from xiqiao.calendar.replies.chain import CHAIN_PROMPT
 from xiqiao.core.clock import now
 
 TITLE_MARKS = {EventState.CANCELLED: "【已取消】", EventState.MOVED: "【改期】"}

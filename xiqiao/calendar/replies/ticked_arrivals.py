@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from flask import request
 from flask_login import current_user
 
+from xiqiao.calendar.lookups import ticked_members
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.replies import actions as replies
 from xiqiao.calendar.replies.arrivals import (
@@ -13,7 +14,6 @@ from xiqiao.calendar.replies.arrivals import (
     undo_arrival,
 )
 from xiqiao.calendar.replies.attendance_list import AttendanceList, own_attendance_list
-from xiqiao.calendar.replies.lookups import ticked_members
 from xiqiao.calendar.replies.participants import (
     people_who_came,
 )

@@ -5,12 +5,9 @@ from collections.abc import Iterable, Sequence
 
 from sqlalchemy import func, literal
 
-from xiqiao.calendar.events.queries import FIRST_LEVEL
-from xiqiao.calendar.events.series import Series
-from xiqiao.calendar.models import Event
 from xiqiao.core.db import db
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.organisation.models import VILLAGES, Unit, UnitKind
+from xiqiao.organisation.models import FIRST_LEVEL, VILLAGES, Unit, UnitKind
 from xiqiao.organisation.queries import village_of
 from xiqiao.resources.models import Place, PlaceKind
 from xiqiao.resources.queries import places, venues
@@ -78,15 +75,3 @@ def _places_beginning(text: str) -> Iterable[list[Place]]:
     is_prefix = func.substr(literal(text), 1, func.length(Place.name)) == Place.name
     longest_first = venues().where(is_prefix).order_by(None).order_by(func.length(Place.name).desc())
     return grouped_rows((place.name, place) for place in db.session.scalars(longest_first).unique()).values()
-
-
-def place_field_text(planned: Event | Series) -> str:
-    """Return place and room as one text, for a form without the list of places."""
-    return "，".join(filter(None, (planned.place.name if planned.place else "", planned.place_words)))
-
-
-def edited_place(text: str, unit: Unit, planned: Event | Series) -> tuple[Place | None, str]:
-    """Return place and room for a field that showed `place_field_text`. An unchanged text keeps both."""
-    if text == place_field_text(planned):
-        return planned.place, planned.place_words
-    return place_called(text, unit, planned.place)

@@ -3,7 +3,7 @@
 import re
 from datetime import date
 
-from xiqiao.calendar.replies.chain import numbering_of
+from xiqiao.calendar.chains.lines import numbering_of
 from xiqiao.core.text.characters import plain_signs
 
 TIME_LINE = re.compile(r"\W*(活动|会议)?(时间|日期)\s*:")
