@@ -4,6 +4,7 @@ from tests.journeys.layout import crushed_at_any_width
 from tests.pictures import manuals
 from tests.pictures.demo import behind_door, demonstration
 from tests.pictures.readmes import take_pictures
+from tests.support.machine import PATIENCE
 from xiqiao.config import ROOT
 from xiqiao.demo.entrance_views import DOORS
 
@@ -22,3 +23,17 @@ def test_opening_steps_of_the_manuals_can_be_done_and_yield_their_pictures(brows
     with demonstration() as address:
         manuals.take_pictures(browser, address, tmp_path)
     assert {path.name for path in tmp_path.iterdir()} == {path.name for path in (ROOT / "static/manuals").iterdir()}
+
+
+def test_tab_of_an_earlier_role_explains_itself_in_both_languages_and_offers_no_role(browser):
+    with demonstration() as address, browser.new_context() as context:
+        context.set_default_timeout(1000 * PATIENCE)
+        earlier_tab, later_tab = context.new_page(), context.new_page()
+        for tab, role, path in ((earlier_tab, "Clerk", "**/meetings/new"), (later_tab, "Office", "**/stars")):
+            tab.goto(address)
+            tab.get_by_role("button", name=role).click()
+            tab.wait_for_url(path)
+        notice = earlier_tab.locator(".left-page").inner_text()
+        assert "无痕窗口" in notice
+        assert "private window" in notice
+        assert earlier_tab.get_by_role("button").count() == 0
