@@ -22,7 +22,7 @@ from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import plain_digits
 from xiqiao.core.forms import Form
-from xiqiao.core.http.errors import ErrorText, error_response
+from xiqiao.core.http.errors import NOT_DONE, ErrorText, error_response
 from xiqiao.core.pages import redirect_to, swap_into, trigger, wants_part
 
 _OTHER_JUDGE = ErrorText("没有保存", "这部手机后来扫了别人的评委条。请再扫一次您自己的。", [])
@@ -113,7 +113,7 @@ def csrf_failed(error: CSRFError) -> Response:
     # The same person has signed in again in another tab, so this page only needs the new token.
     if current_user.is_authenticated and wants_part() and page_owner_id() == current_user.public_id:
         sentence = f"页面的安全标记已更新，{after_sign_in_text()}。"
-        return with_new_token(error_response(400, sentence=sentence), current_user)
+        return with_new_token(error_response(400, sentence=sentence, text=NOT_DONE), current_user)
     if (
         current_user.is_authenticated
         and current_user.is_by_slip
