@@ -4,7 +4,7 @@
 
   const xiqiao = window.xiqiao;
   const all = xiqiao.scoreCard.all;
-  /* Markup from which the folds of each sheet were drawn, so that a refresh without news closes none. */
+  /* Markup and cards with which the folds of each sheet were drawn, so that a refresh without news closes none. */
   const drawnFrom = new WeakMap();
 
   const removeFold = fold => {
@@ -16,7 +16,7 @@
   /* Draw the folds from the list of stations. A station that has left the list loses them. */
   xiqiao.drawBriefing = (day, sheet) => {
     const parts = day.querySelector(`[data-briefing-of="${sheet.dataset.sheetOf}"]`);
-    const markup = parts ? parts.innerHTML : '';
+    const markup = parts ? parts.innerHTML + all(sheet, '[data-card]').map(card => card.id).join() : '';
     if (drawnFrom.get(sheet) === markup) return;
     drawnFrom.set(sheet, markup);
     all(sheet, '.briefing').forEach(removeFold);

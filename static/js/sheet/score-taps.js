@@ -37,16 +37,22 @@
     field.value = parts.join('、');
   }
 
-  /* Set up the buttons of a card. `changed` is called after each tap. */
-  cardOf.startTaps = function (card, phrases, changed) {
+  /* Draw the stock phrases of a card, unless it has just these. `changed` is called after each tap. */
+  cardOf.drawPhrases = function (card, phrases, changed) {
     var place = card.querySelector('[data-phrases]');
+    place.hidden = false;
+    if (place.textContent === phrases.join('')) return;
+    place.textContent = '';
     phrases.forEach(function (text) {
       place.appendChild(xiqiao.button(text, function () {
         phrase(card, text);
         changed();
       }));
     });
-    place.hidden = false;
+  };
+
+  /* Set up the steps of a card. */
+  cardOf.startTaps = function (card, changed) {
     cardOf.all(card, '[data-plain]').forEach(function (hint) { hint.hidden = true; });
     cardOf.all(card, '[data-typed]').forEach(function (row) { row.className = 'scale'; });
     cardOf.all(card, '[data-taps]').forEach(function (pressed) {

@@ -17,6 +17,7 @@ from tests.appraisal.rounds.helpers import (
     office,
     recused,
     scoring,
+    submitted,
 )
 from tests.support.cast import person
 from tests.support.days import soon
@@ -27,6 +28,7 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.inapplicable import declare_inapplicable
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import current_marks
+from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
 from xiqiao.appraisal.sheets.tokens import token_for
 from xiqiao.appraisal.visits.actions import days_of
 from xiqiao.core.clock import today
@@ -73,6 +75,27 @@ def test_comparison_page_omits_the_mark_of_an_inapplicable_indicator(visitor, in
         filled(round_, station, A, FULL)
         declare_inapplicable(station, indicator(round_, "2"), "租用场地", **office())
     assert "20 25 20 65" in visitor(A).open("/sheets/rounds/1/comparison").words
+
+
+def test_submission_must_have_seen_every_mark_except_those_of_inapplicable_indicators(visitor, in_db):
+    with in_db:
+        round_, (station,) = at_hand(1, [1])
+        filled(round_, station, A, FULL)
+        declare_inapplicable(station, indicator(round_, "2"), "租用场地", **office())
+    judge = visitor(A)
+    assert send_sheet(judge, {"1": 1, "5": 1}).status == 409
+    assert send_sheet(judge, {"1": 1, "3": 1, "5": 1}).status == 200
+
+
+def test_day_page_tells_only_of_the_judges_own_withdrawn_return(visitor, in_db):
+    with in_db:
+        round_, (first, second) = at_hand(1, [1, 2])
+        submitted(round_, second, A)
+        for station, login in ((first, A), (second, "judge-b")):
+            draft = reopen_sheet(submitted(round_, station, login), "请再看", **office())
+            withdraw_reopening(draft, "退错了", **office())
+    page = visitor(A).open("/sheets/day")
+    assert [told(page, station)["restored"] for station in (1, 2, 3)] == [True, False, False]
 
 
 def test_day_page_lists_all_stations_and_each_indicator_once(visitor):

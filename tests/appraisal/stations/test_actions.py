@@ -1,12 +1,22 @@
 """申报 on pages: the branch fills in and hands in, village and town review."""
 
 import io
+from dataclasses import replace
 
 import pytest
 from sqlalchemy import select
 
 from tests.appraisal.applications import applying
-from tests.appraisal.rounds.helpers import all_submitted, dismissed, loaded, place_of, scoring, submitted
+from tests.appraisal.rounds.helpers import (
+    LINES,
+    all_submitted,
+    dismissed,
+    loaded,
+    place_of,
+    rubric_made,
+    scoring,
+    submitted,
+)
 from tests.support.database import count_of
 from xiqiao.appraisal.models import SelfMark, Station, StationState, StationStep
 from xiqiao.appraisal.results.case_reader import case_of
@@ -168,3 +178,9 @@ def test_station_withdrawn_during_scoring_is_ignored_until_it_is_reinstated(lin,
     judge.open(STATION)
     in_db(lambda: dismissed(loaded(1), "judge-b"))
     judge.open(STATION, status=404)
+
+
+def test_inapplicable_form_preselects_none_of_several_indicators(lin, in_db):
+    lines = [replace(line, is_optional=True) for line in LINES]
+    in_db(lambda: scoring("东一", rubric=rubric_made(*lines, name="都可不适用")))
+    assert "请选择" in lin.fill_in(f"{STATION}/inapplicable", reason="没有台阶", status=422)
