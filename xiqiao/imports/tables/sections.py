@@ -64,10 +64,6 @@ class LoneCell(NamedTuple):
     #: unmerged cell that is no person's name.
     cannot_be_row: bool
 
-    @property
-    def looks_like_heading(self) -> bool:
-        return self.cannot_be_row or self.is_decorated
-
 
 def section_headings(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> dict[int, tuple[Column, str]]:
     """Return the headings between a table's rows, such as a branch's name, as {row number: (column, value)}.
@@ -95,58 +91,44 @@ def _find_headings(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> I
     if not section_columns:
         return
     unit_column = section_columns[0]  # importers declare the unit before its parts
+    keys_in_table = {column.key for column in header.columns.values()}
     last_data_row = max((number for number, _, cells in sheet.rows if len(_filled_indexes(cells)) != 1), default=0)
     current_unit = ""
-    for cell in _lone_cells(sheet, headers, header):
-        appended_name = f"{current_unit} {cell.text}"
-        if _heads_non_members(cell, headers):
-            yield cell.number, (Column(ROW_STATE, "情况", read=str), cell.text)  # 三、已转出党员
-        elif column := _column_of_heading(cell.text, section_columns):
-            if _may_be_listed_unit(cell, column, headers, header):
-                continue
-            yield cell.number, (column, cell.text)  # 东一党支部
-            if column is unit_column:
-                current_unit = cell.text
-        elif not cell.cannot_be_row or not unit_column.can_read(appended_name):
+    for number, text, is_decorated, cannot_be_row in _lone_cells(sheet, headers, header):
+        matching = [
+            column for column in section_columns if re.search(column.heading_pattern, text) and column.can_read(text)
+        ]
+        looks_like_heading = cannot_be_row or is_decorated
+        if headers.is_of_people and looks_like_heading and NO_MEMBERS.search(text):
+            yield number, (Column(ROW_STATE, "情况", read=str), text)  # 三、已转出党员
+            continue
+
+        if matching:
+            column = matching[0]
+            # In a list of units, a lone 东一党支部 may be a row whose other cells are empty.
+            may_be_row = not cannot_be_row and not headers.is_of_people and column.key in keys_in_table
+            is_own_unit = column.key == PARENT_KEY and not looks_like_heading
+            if not may_be_row and not is_own_unit:
+                yield number, (column, text)  # 东一党支部
+                if column is unit_column:
+                    current_unit = text
+            continue
+
+        appended_name = f"{current_unit} {text}"
+        if not cannot_be_row or not unit_column.can_read(appended_name):
             continue  # a row, or a remark that is too long for a name
-        elif _may_name_unit(cell, unit_column, header):
-            yield cell.number, (unit_column, cell.text)  # 东一
-            current_unit = cell.text
-        elif current_unit and cell.number < last_data_row and not _continues_unit(cell, headers):
-            yield cell.number, (unit_column, appended_name)  # 东一党支部 其他人员
 
-
-def _heads_non_members(cell: LoneCell, headers: HeaderMatcher) -> bool:
-    return headers.is_of_people and cell.looks_like_heading and bool(NO_MEMBERS.search(cell.text))
-
-
-def _column_of_heading(text: str, columns: Sequence[Column]) -> Column | None:
-    """Return the first column whose headings look like this text, and which can read it."""
-    return next(
-        (column for column in columns if re.search(column.heading_pattern, text) and column.can_read(text)), None
-    )
-
-
-def _may_be_listed_unit(cell: LoneCell, column: Column, headers: HeaderMatcher, header: Header) -> bool:
-    """Return whether a lone 东一党支部 may be a row whose other cells are empty, as in a list of units."""
-    if column.key == PARENT_KEY and not cell.looks_like_heading:
-        return True
-    return not cell.cannot_be_row and not headers.is_of_people and _has_column(header, column)
-
-
-def _may_name_unit(cell: LoneCell, unit_column: Column, header: Header) -> bool:
-    """Return whether a heading without a word such as 支部 may name a unit, since no column of the table does."""
-    return cell.number > header.last and not _has_column(header, unit_column) and not NO_UNIT.search(cell.text)
-
-
-def _continues_unit(cell: LoneCell, headers: HeaderMatcher) -> bool:
-    """Return whether the rows below a heading still belong to the unit above: 预备党员, or 第二季度 in a plan."""
-    is_time_heading = not headers.is_of_people and TIME_OR_END.search(cell.text)
-    return bool(WITHIN_UNIT.fullmatch(cell.text) or is_time_heading)
-
-
-def _has_column(header: Header, column: Column) -> bool:
-    return any(other.key == column.key for other in header.columns.values())
+        is_below_header = number > header.last
+        has_unit_column = unit_column.key in keys_in_table
+        may_name_unit = is_below_header and not has_unit_column and not NO_UNIT.search(text)
+        has_rows_below = number < last_data_row
+        is_time_heading = not headers.is_of_people and TIME_OR_END.search(text)  # 第二季度 in a plan
+        continues_unit = WITHIN_UNIT.fullmatch(text) or is_time_heading
+        if may_name_unit:
+            yield number, (unit_column, text)  # 东一
+            current_unit = text
+        elif current_unit and has_rows_below and not continues_unit:
+            yield number, (unit_column, appended_name)  # 东一党支部 其他人员
 
 
 def _lone_cells(sheet: RawSheet, headers: HeaderMatcher, header: Header) -> Iterator[LoneCell]:
