@@ -70,6 +70,15 @@ def test_draft_of_a_functional_branch_becomes_final_with_its_participants(lin, i
     ]
 
 
+def test_final_record_of_a_functional_branch_counts_its_participants_once_reopened(lin):
+    lin.fill_in("/meetings/5/reopening", reason="改正人数")
+    lin.fill_in("/meetings/5/confirmation/paper")
+    old, new = (
+        words_of(lin.client.get(f"/meetings/5/versions/{number}/record.docx", buffered=True).data) for number in (1, 2)
+    )
+    assert ("实到 0 人" in old, "参加 3 人" in new, "实到 0 人" in new) == (True, True, False)
+
+
 def rolls_in_the_gap():
     rolls = {short: roll(unit(short), date(2026, 12, 25)) for short in ("东一", "东二", "第二小组")}
     return [
