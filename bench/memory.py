@@ -40,6 +40,7 @@ from xiqiao.config import Settings
 from xiqiao.core.app import Intranet
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.core.locking.transactions import reading
 from xiqiao.jobs.models import Job, JobState
 from xiqiao.jobs.queue import ensure_job
 from xiqiao.meetings.models import Meeting, MeetingState
@@ -159,7 +160,8 @@ def _run_nightly_job(app: Intranet) -> None:
         while job.state is JobState.WAITING and not job.fault:
             db.session.commit()
             time.sleep(1)
-            db.session.refresh(job)
+            with reading():  # the job may hold the writers' lock for longer than a writer waits
+                db.session.refresh(job)
         if job.fault:
             raise RuntimeError(job.fault)
 
