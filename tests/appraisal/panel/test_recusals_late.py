@@ -63,8 +63,8 @@ class TestAnIndicatorThatDoesNotApply:
 def test_late_recusal_or_excluded_indicator_requires_a_reference_to_meeting_minutes(in_db, lin, visitor):
     in_db(closed)
     path = "/stations/1/inapplicable"
-    assert "会议纪要编号" in lin.fill_in(path, reason="站点在二楼", status=422)
-    lin.fill_in(path, reason="站点在二楼", minute=MINUTE)
+    assert "会议纪要编号" in lin.fill_in(path, indicator_id="2", reason="站点在二楼", status=422)
+    lin.fill_in(path, indicator_id="2", reason="站点在二楼", minute=MINUTE)
     assert f"站点在二楼（纪要 {MINUTE}）" in lin.open("/stations/1")
     panel, path = "/rounds/1/panel", "/rounds/1/panel/recusals/new"
     assert path in lin.open(panel)

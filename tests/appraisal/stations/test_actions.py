@@ -155,7 +155,7 @@ class TestReviewing:
         in_db(lambda: applying("东一"))
         path = f"{STATION}/inapplicable"
         assert "1 站点标识" not in lin.fill_in(path, status=422)
-        lin.fill_in(path, reason="没有台阶")
+        lin.fill_in(path, indicator_id="2", reason="没有台阶")
         assert "没有台阶" in visitor("feng").open(STATION)
         assert "没有（别的）可不适用" in lin.open(path)
 
@@ -180,7 +180,8 @@ def test_station_withdrawn_during_scoring_is_ignored_until_it_is_reinstated(lin,
     judge.open(STATION, status=404)
 
 
-def test_inapplicable_form_preselects_none_of_several_indicators(lin, in_db):
-    lines = [replace(line, is_optional=True) for line in LINES]
-    in_db(lambda: scoring("东一", rubric=rubric_made(*lines, name="都可不适用")))
+@pytest.mark.parametrize("optional_count", [1, 2])
+def test_inapplicable_form_preselects_no_indicator(lin, in_db, optional_count):
+    lines = [replace(line, is_optional=index < optional_count) for index, line in enumerate(LINES)]
+    in_db(lambda: scoring("东一", rubric=rubric_made(*lines, name="有可不适用项")))
     assert "请选择" in lin.fill_in(f"{STATION}/inapplicable", reason="没有台阶", status=422)
