@@ -8,13 +8,7 @@ from xiqiao.calendar.events.announced_changes import was_relocated
 from xiqiao.calendar.events.digest import queue_urgent_message
 from xiqiao.calendar.events.halls import OPEN_PLACE, local_place_text
 from xiqiao.calendar.events.texts import LABELS
-from xiqiao.calendar.models import (
-    Audience,
-    Change,
-    Event,
-    EventChange,
-    Hours,
-)
+from xiqiao.calendar.models import Audience, Change, Event, EventChange, Hours
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.organisation.models import Unit

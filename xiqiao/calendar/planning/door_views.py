@@ -7,10 +7,7 @@ from xiqiao.calendar.links import link_to
 from xiqiao.calendar.lookups import own_member
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.queries import read_event
-from xiqiao.calendar.replies.arrivals import (
-    arrive_at_door,
-    is_door_code,
-)
+from xiqiao.calendar.replies.arrivals import arrive_at_door, is_door_code
 from xiqiao.core.clock import now
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import flash_message, redirect_to, render_page

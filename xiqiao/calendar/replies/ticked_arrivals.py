@@ -8,15 +8,9 @@ from flask_login import current_user
 from xiqiao.calendar.lookups import ticked_members
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.replies import actions as replies
-from xiqiao.calendar.replies.arrivals import (
-    arrive,
-    run_arrival_hooks,
-    undo_arrival,
-)
+from xiqiao.calendar.replies.arrivals import arrive, run_arrival_hooks, undo_arrival
 from xiqiao.calendar.replies.attendance_list import AttendanceList, own_attendance_list
-from xiqiao.calendar.replies.participants import (
-    people_who_came,
-)
+from xiqiao.calendar.replies.participants import people_who_came
 from xiqiao.core.clock import now
 from xiqiao.core.display.formatting import first_five
 from xiqiao.members.models import Member
