@@ -77,6 +77,7 @@ def test_shared_phone_keeps_the_unsent_marks_of_two_judges_separate(phone, slips
     house.server.app = house.app
     tap(phone, "无障碍与适老", "C")
     line(phone, "已保存")
+    expect(first_tab.locator("#main")).to_be_hidden()
     first_tab.evaluate("xiqiao.queue.send()")
     expect(first_tab.locator("[data-queue-reason]")).to_contain_text("后来扫了别人的评委条")
     first_tab.close()
