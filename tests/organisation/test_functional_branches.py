@@ -31,6 +31,11 @@ def test_general_branch_of_an_organ_cannot_be_functional():
     assert_refused("党总支不能是功能型", branch, "教育", "西樵镇", UnitKind.ORGAN_BRANCH, **values)
 
 
+def test_village_that_is_one_branch_cannot_be_functional():
+    values = {"form": UnitForm.BRANCH, "is_functional": True}
+    assert_refused("只有小区", branch, "新村", "西樵镇", UnitKind.VILLAGE, **values)
+
+
 @pytest.mark.both_engines
 def test_dissolution_ends_only_the_participations_there_and_can_be_undone():
     market = market_branch()

@@ -39,6 +39,12 @@ def list_with_leave(name, host, **more):
     return list_path(event)
 
 
+def chain_preview(clerk, event, name):
+    page = clerk.open(list_path(event))
+    (action,) = (form["action"] for form in page.document.forms if "text" in form["fields"])
+    return clerk.submit(page, action, text=f"1. {name}")
+
+
 def listed(host, **more):
     return {person.name for person in expected_people(published(host, **more))}
 
@@ -130,6 +136,28 @@ def test_chain_knows_hosted_members_only_for_the_host_and_if_the_event_is_for_th
         (visitor("feng"), {"kinds": ["committee_meeting"]}, False),
         (guest, {"audience": ["东一", "东二"], "co_holders": [unit("东二")]}, False),
     ):
-        page = clerk.open(list_path(published("东一", wants_reply=True, **plan)))
-        (action,) = (form["action"] for form in page.document.forms if "text" in form["fields"])
-        assert ("没有这个名字" not in clerk.submit(page, action, text="1. 周外来")) == is_known, plan
+        page = chain_preview(clerk, published("东一", wants_reply=True, **plan), "周外来")
+        assert ("没有这个名字" not in page) == is_known, plan
+
+
+def test_chain_knows_no_participant_whom_the_event_does_not_list(visitor):
+    take_part("何炳坤")
+    transfer(member("何炳坤"), "西一", days=3)
+    for name, host, plan in (
+        ("冼婉仪", "樵园社区", {}),
+        ("何炳坤", "东一", {"audience": BOTH, "co_holders": [unit(ESTATE)]}),
+    ):
+        assert "没有这个名字" in chain_preview(visitor("zhou"), published(host, wants_reply=True, **plan), name), name
+
+
+def test_hosted_member_of_a_guest_branch_is_not_her_own_namesake_in_a_chain(visitor):
+    enter(member("苏雪梅"), FactKind.HOSTED, "2026-05-01", place=unit("东一"))
+    event = published("东一", wants_reply=True, audience=["东一", "东二"], co_holders=[unit("东二")])
+    assert "请自己选" not in chain_preview(visitor("zhou"), event, "苏雪梅")
+
+
+def test_guest_branch_reads_no_leave_of_another_guests_participant(visitor):
+    guests = [unit("东一"), unit(ESTATE)]
+    assert "冼婉仪" not in visitor("feng").open(
+        list_with_leave("冼婉仪", "东二", audience=["东二", *BOTH], co_holders=guests)
+    )

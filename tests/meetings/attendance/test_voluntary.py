@@ -6,13 +6,16 @@ from tests.calendar.answers import excuse
 from tests.calendar.helpers import published
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import committed, loaded, outlined, started
-from tests.meetings.ready import finalised, ready
+from tests.meetings.ready import finalised, made_ready, ready
 from tests.members.people import appoint, enrol, take_part
 from tests.organisation.helpers import branch
 from tests.support.actions import confirm, reopen, start_record
-from tests.support.cast import member, unit
+from tests.support.cast import account, member, unit
+from tests.support.days import ago
 from xiqiao.core.clock import today
+from xiqiao.meetings.attendance.arrivals import event_records
 from xiqiao.meetings.attendance.models import Presence
+from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.record_page import absent_rows
 from xiqiao.meetings.records.snapshot import content_in
 from xiqiao.meetings.votes.display import attendance_sentence
@@ -49,6 +52,7 @@ def test_pasted_minutes_and_the_yearbook_count_and_name_those_who_came(visitor, 
         assert (loaded(1).expected, loaded(1).present) == (None, 3)
         book = str(yearbook_papers(Yearbook(unit(ESTATE), 2026, today()), ""))
     assert [text in book for text in ("参加 3 人", "应到 0", "郭美玲")] == [True, False, True]
+    assert "冼婉仪（" not in book
     assert "功能型党支部不计应开次数" in book
     assert "2018-07-01" not in book, "the day on which she joined the Party is for her own branch"
 
@@ -87,3 +91,20 @@ def test_vote_form_says_that_nobody_can_vote(context):
     meeting = started(ESTATE)
     sentence = attendance_sentence(meeting, rule_at(meeting, "voting.resolution").rule, None, minute=None)
     assert sentence == "这次会议的名册上没有可以表决的人，不能表决。"
+
+
+def test_final_record_leaves_no_participant_to_tick_at_the_event(app, context):
+    take_part("谭永福")
+    event = published(ESTATE, ago(1))
+    (meeting,) = start_record(outlined(ESTATE, day=ago(1), starts="14:30"), event=event, at=event.ends_at)
+    meeting = made_ready(committed(meeting), "冼婉仪", 1)
+    (line,) = (line for line in meeting.attendance if line.name == "谭永福")
+    line.presence = None
+    confirm(meeting)
+    with app.test_request_context():
+        (record,) = event_records(event, account("zhou"))
+    assert record.expected_ids == {member("冼婉仪").id, member("谭永福").id}
+
+
+def test_empty_roll_is_not_voluntary():
+    assert not Meeting(attendance=[]).is_voluntary
