@@ -32,6 +32,7 @@
   /* Chromium fires the last `input` event of a composition before `compositionend`; Firefox fires it right after. */
   window.addEventListener('compositionend', function (event) {
     field = null;
+    lastKey = Date.now(); /* A word can end without a key: by a tap, by handwriting or by dictation. */
     event.target.dispatchEvent(new Event('input', { bubbles: true }));
     told = event.target;
     window.setTimeout(function () {
