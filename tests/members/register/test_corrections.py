@@ -163,3 +163,15 @@ def test_end_that_was_entered_with_a_new_start_is_withdrawn_alone():
     correct(member, K.AFFILIATION, since=ago(25), until=ago(5))
     take_back(member, K.AFFILIATION)
     assert [span[2] for span in spans(member, K.AFFILIATION)] == [26, None]
+
+
+@pytest.mark.parametrize("is_away", [False, True])
+def test_transfer_is_withdrawn_after_the_new_branch_has_given_her_a_group(is_away):
+    member, _ = grouped("莫新组")
+    if is_away:
+        enter(member, K.AWAY, str(ago(30)))
+    before = register(member)
+    transfer(member, "东一", 20)
+    assign_group(unit("第一小组"), [member], since=ago(10), by=None, at=now())
+    take_back(member, K.AFFILIATION)
+    assert register(member) == before

@@ -17,6 +17,7 @@ from xiqiao.members.register.fact_actions import (
     checked_change,
     copy_of,
     fact_text,
+    limit_groups_to_branch,
     refuse_fact,
     refuse_unless_office,
     renew_estimate,
@@ -130,6 +131,8 @@ def _replace(
             renew_estimate(member, correction, by=by, at=at)
         for old, new in reversed(changes):
             supersede(old, reason, *filter(None, [new]), at=at)
+        if is_affiliation and correction is None:  # the new branch's 党小组 must go before the old one returns
+            limit_groups_to_branch(member, reason, by=by, at=at)
         removes_departure = is_affiliation and fact.until and correction and correction.until is None
         if correction is None or removes_departure:
             reopen_ended(fact, correction, reason=reason, by=by, at=at)
