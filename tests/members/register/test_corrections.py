@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from tests.members.people import assert_refused, enrol, enter, transfer
-from tests.members.register.helpers import LEFT_OUT, correct, grouped, spans, take_back
+from tests.members.register.helpers import LEFT_OUT, correct, grouped, spans, take_back, valid
 from tests.organisation.helpers import end, group_of
 from tests.support import cast
 from tests.support.cast import unit
@@ -175,3 +175,46 @@ def test_transfer_is_withdrawn_after_the_new_branch_has_given_her_a_group(is_awa
     assign_group(unit("第一小组"), [member], since=ago(10), by=None, at=now())
     take_back(member, K.AFFILIATION)
     assert register(member) == before
+
+
+def test_other_half_is_replaced_only_for_a_new_date_and_is_then_exact():
+    transfer(member := enrol("莫约数"), "东二", 30)
+    arrival = valid(member, K.AFFILIATION)[-1]
+    arrival.is_rough = True
+    correct(member, K.AFFILIATION, 0)
+    assert valid(member, K.AFFILIATION)[-1] is arrival
+    correct(member, K.AFFILIATION, 0, until=ago(20))
+    assert not valid(member, K.AFFILIATION)[-1].is_rough
+
+
+def test_stay_that_no_transfer_ended_can_be_extended_to_her_death():
+    correct(member := enrol("莫身后"), K.AFFILIATION, until=ago(30))
+    enter(member, K.DIED, str(ago(20)))
+    correct(member, K.AFFILIATION, until=ago(20))
+    assert spans(member, K.AFFILIATION)[0][2] == 20
+
+
+def test_corrected_group_ends_no_other_kind_of_fact():
+    member, _ = grouped("莫外出")
+    enter(member, K.AWAY, str(ago(50)), str(ago(42)))
+    assign_group(group_of(unit("东二"), "另一组"), [member], since=ago(40), by=None, at=now())
+    correct(member, K.GROUP, since=ago(45))
+    assert spans(member, K.AWAY)[0][2] == 42
+
+
+def test_transfer_with_a_gap_of_an_earlier_release_is_withdrawn_whole():
+    member, _ = grouped("莫空档")
+    before = register(member)
+    transfer(member, "西一", 20)
+    valid(member, K.AFFILIATION)[-1].since = ago(10)
+    take_back(member, K.AFFILIATION)
+    assert register(member) == before
+
+
+def test_withdrawn_group_gives_back_the_days_that_its_correction_took():
+    member, _ = grouped("莫还组")
+    correct(member, K.GROUP, until=ago(21))
+    enter(member, K.GROUP, str(ago(20)), place=group_of(unit("东二"), "另一组"))
+    correct(member, K.GROUP, since=ago(30))
+    take_back(member, K.GROUP)
+    assert [span[2] for span in spans(member, K.GROUP)] == [21]

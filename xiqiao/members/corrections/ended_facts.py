@@ -87,11 +87,10 @@ def _moments_of_move(stay: Fact, *, at_end: bool) -> list[datetime]:
     """Return when the beginning or end of a stay was first entered, and when it was corrected to an earlier day."""
     versions = list(takewhile(lambda version: version.until or not at_end, _versions(stay)))
     moments = [versions[-1].entered_at]
-    if stay.kind is FactKind.AFFILIATION:
-        for new, old in pairwise(versions):
-            ends_earlier = new.until and old.until and new.until < old.until
-            if ends_earlier if at_end else new.since < old.since:
-                moments.append(new.entered_at)
+    for new, old in pairwise(versions):
+        ends_earlier = new.until and old.until and new.until < old.until
+        if ends_earlier if at_end else new.since < old.since:
+            moments.append(new.entered_at)
     return moments
 
 
