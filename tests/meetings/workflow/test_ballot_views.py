@@ -8,11 +8,12 @@ from tests.meetings.duties.helpers import final
 from tests.meetings.editor.vote_pages import EDIT, take
 from tests.meetings.helpers import loaded, started
 from tests.meetings.papers.helpers import words_of
-from tests.meetings.ready import made_ready
+from tests.meetings.ready import a_vote, made_ready
 from tests.meetings.workflow.helpers import elect, to_register
 from tests.members.people import appoint
+from tests.organisation.helpers import elect as begin_term
 from tests.support.actions import confirm
-from tests.support.cast import member, one
+from tests.support.cast import member, one, unit
 from tests.support.database import stored_rows
 from tests.support.days import ago
 from tests.support.log import logged
@@ -21,7 +22,8 @@ from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.workflow.content import digest_now
 from xiqiao.meetings.workflow.desk import REGISTRATION_SOURCE
 from xiqiao.meetings.workflow.new_committee import ballots_url, term_notice
-from xiqiao.members.models import PostKind
+from xiqiao.meetings.workflow.next_steps import next_steps
+from xiqiao.members.models import Post, PostKind
 
 PAGE = "/meetings/1/ballots"
 WINNERS = ("郭美玲", "冯月好", "罗耀祥")
@@ -118,3 +120,19 @@ def test_answer_in_a_final_record_changes_no_paper_and_is_logged_once(feng, in_d
 
 def test_link_to_the_question_is_only_for_keepers_of_the_record(as_recorder):
     assert [bool(ballots_url(started(short))) for short in ("东一", "西一")] == [True, False]
+
+
+def test_only_a_keeper_answers_and_only_for_ballots_on_names(feng, visitor, in_db):
+    in_db(lambda: confirm(loaded(1)))
+    visitor("hebo").open(PAGE, status=403)
+    in_db(lambda: db.session.add(a_vote(meeting_id=1, position=1, subject="修村道")))
+    assert "修村道" not in feng.open(PAGE)
+    assert "推选优秀党员：请选择。" in feng.fill_in(PAGE, status=422).words
+
+
+def test_registered_election_with_an_unclear_subject_asks_nothing(as_recorder):
+    elect(meeting := loaded(final("东一", ago(0)).id), "大会选举", *WINNERS)
+    assert "说明投票用途" in [step.action for step in next_steps(meeting)]
+    begin_term(unit("东一"), meeting.day)
+    one(Post, unit_id=meeting.unit_id, kind=PostKind.SECRETARY).until = ago(1)
+    assert [step.action for step in next_steps(meeting) if not step.is_done] == ["打印", "记录支委会", "录入"]
