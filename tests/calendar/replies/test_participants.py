@@ -1,5 +1,7 @@
 """Participants of a 功能型 branch and hosted members on the lists of events, and who reads their replies."""
 
+from datetime import timedelta
+
 import pytest
 
 from tests.calendar.answers import enter as sign_up
@@ -8,7 +10,7 @@ from tests.calendar.helpers import loaded, published
 from tests.members.people import appoint, enrol, enter, take_part, transfer
 from tests.organisation.helpers import branch, change
 from tests.support.cast import account, member, unit
-from tests.support.days import ago
+from tests.support.days import ago, stop_clock
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.planning.invitations import invitations_of, join
 from xiqiao.calendar.replies.participants import expected_people
@@ -111,6 +113,15 @@ def test_participant_stays_listed_after_a_transfer_but_not_after_death():
     enter(member("谭永福"), FactKind.DIED, str(ago(1)))
     assert listed(ESTATE) == {"冼婉仪", "苏雪梅"}
     assert excuse(published(ESTATE, wants_reply=True), "苏雪梅").reason == "外出务工"
+
+
+@pytest.mark.parametrize("kind", [FactKind.SUSPENDED, FactKind.LEFT_PARTY])
+def test_sign_in_sheet_of_a_past_event_tells_of_no_later_suspension_or_expulsion(visitor, monkeypatch, kind):
+    event = published(ESTATE)
+    stop_clock(monkeypatch, event.starts_at + timedelta(days=3))
+    enter(member("冼婉仪"), kind, ago(1).isoformat())
+    sheet = clerk_of(visitor, ESTATE).open(f"/calendar/events/{event.id}/sign-in-sheet")
+    assert ("冼婉仪" in sheet, member("冼婉仪").standing.label in sheet) == (True, False)
 
 
 def test_sign_in_sheet_has_the_participants_but_not_the_former_members_of_the_branch(visitor):
