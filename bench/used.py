@@ -20,7 +20,7 @@ from bench.client import Browser
 from bench.data import installation
 from bench.engines import copied
 from bench.report import mark
-from bench.serving import Server, serving
+from bench.serving import SINGLE, Server, serving
 from tests.support.crawl import PAGES_OF_A_KIND, crawl
 from tests.support.engines import drop
 from xiqiao import create_app
@@ -38,9 +38,9 @@ def main(folder: str = "") -> None:
         stack.callback(drop, settings)
         copy = copied(settings.instance)
         stack.callback(drop, copy)
-        # With two processes, the measured requests could reach the one that the office has hardly used.
-        new = stack.enter_context(serving(settings, processes=1))
-        used = stack.enter_context(serving(copy, processes=1))
+        # Beside a worker or a second process, the measured pages could get a connection that was hardly used.
+        new = stack.enter_context(serving(settings, kind=SINGLE))
+        used = stack.enter_context(serving(copy, kind=SINGLE))
         visits = open_every_kind(used, create_app(copy), [OFFICE])
         print(f"{f'CPU ms, after {len(visits)} pages':28}{'new':>7}{'used':>7}{'ratio':>7}")
         for name, (login, path) in PAGES.items():
