@@ -18,7 +18,7 @@ def valid(member, kind):
 
 
 def spans(member, kind):
-    """Where and how long, in days before today."""
+    """Return the unit, first day and end of each valid fact. The end is given in days before today."""
     return [
         (fact.unit and fact.unit.short_name, str(fact.since), fact.until and (today() - fact.until).days)
         for fact in valid(member, kind)
