@@ -151,3 +151,33 @@ def test_partial_date_with_only_a_year_asks_for_the_month():
     for text in ("1986", "1986年", "一九八六年"):
         with pytest.raises(ValueError, match="只写了年份，请写成 1986-7 这样的年月。"):
             PartialDate.parse(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "today", "since", "expected"),
+    [
+        ("周五", "2027-01-03", "2027-01-03", "2027-01-08"), ("周日", "2027-01-03", "2027-01-03", "2027-01-03"),
+        ("星期五前", "2027-01-04", "2027-01-04", "2027-01-08"), ("5号", "2026-12-28", "2026-12-28", "2027-01-05"),
+        ("二十八日", "2026-12-28", "2026-12-28", "2026-12-28"), ("31号", "2027-02-01", "2027-02-01", "2027-03-31"),
+        ("5号（周二）", "2026-12-28", "2026-12-28", "2027-01-05"),
+        # From a coming start.
+        ("周五", "2027-01-03", "2027-03-01", "2027-03-05"), ("5号", "2027-01-03", "2027-03-10", "2027-04-05"),
+        # From a meeting of this week or month, and from one long ago.
+        ("周五", "2027-01-03", "2026-12-30", "2027-01-01"), ("5号", "2026-12-28", "2026-12-01", "2026-12-05"),
+        ("周五", "2027-01-03", "2026-12-25", "2027-01-08"), ("5号", "2026-12-28", "2026-11-05", "2027-01-05"),
+        # Other spellings name their own week or month.
+        ("本周五", "2027-01-03", "2027-01-03", "2027-01-01"), ("下周一", "2027-01-03", "2027-01-03", "2027-01-04"),
+        ("本月5号", "2026-12-28", "2026-12-28", "2026-12-05"), ("月底", "2026-12-28", "2026-12-28", "2026-12-31"),
+        ("昨天", "2027-01-03", "2027-01-03", "2027-01-02"),
+    ],
+)  # fmt: skip
+def test_deadline_without_week_or_month_is_the_next_such_day(text, today, since, expected):
+    assert parse_day(text, date.fromisoformat(today), since=date.fromisoformat(since)).isoformat() == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "message"), [("32号", "没有这一天"), ("0号", "没有这一天"), ("5号（周五）", "是周二")]
+)
+def test_impossible_deadline_is_refused(text, message):
+    with pytest.raises(ValueError, match=message):
+        parse_day(text, SUNDAY, since=SUNDAY)

@@ -15,11 +15,12 @@ from xiqiao.calendar.days.holiday_notice import read_notice
 from xiqiao.calendar.importing.days import planned_days, split_days
 from xiqiao.core.dates import parse_day
 from xiqiao.core.text.names import is_among, registered_name
-from xiqiao.core.times.times_of_day import parse_minutes
+from xiqiao.core.times.times_of_day import parse_minutes, parse_start
 from xiqiao.imports.cells import dates, plan_dates, readers
 from xiqiao.imports.cells.columns import plain_header
 from xiqiao.imports.cells.names import split_people
 from xiqiao.jobs.time_limit import time_limit
+from xiqiao.matters.projects.import_cells import parse_period
 from xiqiao.meetings.reading import formatted_text, marks, pasted_headings
 from xiqiao.meetings.reading.facts import read_lecture
 from xiqiao.meetings.reading.tasks import read_tasks
@@ -131,7 +132,15 @@ READERS = {
         ["2026年12月2日（周三）", "二〇二六年十二月", "1980.05", "2026-06-30T16:00:00Z", "下周五", "12月底"],
         refuses=True,
     ),
-    "times of day": Reader([parse_minutes], ["下午两点三刻", "14:30:00", "2:30 pm"], refuses=True),
+    "periods of projects": Reader(
+        [lambda text: parse_period(text, DAY.year, DAY)],
+        ["3月", "2026年3月—11月底前", "11-3月", "第三季度", "2027年年底"],
+    ),
+    "times of day": Reader(
+        [parse_start, lambda text: parse_minutes("1:00", text), parse_minutes],
+        ["下午两点三刻", "14:30:00", "2:30 pm"],
+        refuses=True,
+    ),
     "names of units": Reader(
         [normalised_name, without_council, form_meant], ["中共西樵镇樵东村委会股份经济合作社第1支部委员会"]
     ),

@@ -14,7 +14,7 @@ from openpyxl import load_workbook
 from xiqiao.calendar.feeds.ical import FeedEvent, render_feed
 from xiqiao.core.papers.blocks import Facts, Paper, Table, paragraph
 from xiqiao.core.papers.word import word_of
-from xiqiao.core.text.characters import RADICALS, cleaned, folded, for_documents, plain_signs, unspaced
+from xiqiao.core.text.characters import RADICALS, cleaned, folded, for_documents, normalised, plain_signs, unspaced
 from xiqiao.imports.exports.workbooks import Sheet, write_workbook
 
 
@@ -92,3 +92,10 @@ def test_exports_drop_invalid_characters_from_stored_text():
 
 def test_text_normalisation_drops_spaces_and_unifies_dots_and_case():
     assert unspaced("古　丽．Ａli") == "古丽·ali"
+
+
+def test_long_text_is_normalised_as_a_whole_would_be():
+    for length in range(95, 135):
+        text = "甲" * length + "e\u0323\u0302，" * 40 + "\n１"
+        for form in ("NFC", "NFKC"):
+            assert normalised(form, text) == unicodedata.normalize(form, text), (length, form)

@@ -246,3 +246,15 @@ def test_member_transfer_can_be_undone_by_the_link_shown_after_saving(visitor, s
     assert stored(select(Account.unit_id).where(Account.member_id == HEBO)) == [BRANCH]
     restored = stored_member(stored, HEBO)
     assert (restored.branch_id, restored.group_id, restored.is_present) == (BRANCH, old_group_id, True)
+
+
+def test_only_joining_and_confirmation_ask_whether_two_figures_are_a_year(visitor, stored):
+    office = visitor("lin")
+    question = "是2012年5月，还是12月5日？"
+    correction = f"{OF_HEBO}/facts/{fact_id(stored, FactKind.JOINED)}/correct"
+    for path in (f"{OF_HEBO}/facts/new/joined", f"{OF_HEBO}/facts/new/confirmed", correction):
+        answer = office.fill_in(path, status=422, since="12.5", basis="档案", reason="写错了")
+        assert question in answer, path
+        assert answer.form(path)["fields"]["since"] == "12.5"
+    office.fill_in(f"{OF_HEBO}/facts/new/away", since="12.5", basis="本人报告")
+    assert [(fact.since.month, fact.since.day) for fact in stored(of_kind(FactKind.AWAY))] == [(12, 5)]
