@@ -49,8 +49,8 @@ def test_departure_of_a_clerk_who_takes_part_leads_to_her_handover(visitor, in_d
     wen = visitor("wen")
     answer = wen.fill_in(f"{page}/transfer", to_id="0", since=str(today()), destination="外市", basis="介绍信")
     assert answer.location == f"/accounts/{account_id}/handover"
+    assert "不在本镇" in wen.open(f"{page}/transfer")  # also takes the message, which offers an undo of its own
     assert "撤回转接" in wen.open(page)
-    assert "不在本镇" in wen.open(f"{page}/transfer")
 
 
 def test_review_of_roles_does_not_give_a_leaver_her_role_back(context):
