@@ -1,14 +1,17 @@
 """Units of the signed-in person: the home unit, and the units for which the person may begin a matter."""
 
 from flask_login import current_user
-from sqlalchemy import select
+from sqlalchemy import exists, or_, select
 
 from xiqiao.core.authority import may
+from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.matters.models import Track
 from xiqiao.meetings.policy import units_to_record_for
-from xiqiao.members.models import Member
+from xiqiao.members.facts import GUEST_STAYS
+from xiqiao.members.models import Fact, Member, Standing
+from xiqiao.members.register.dated_conditions import is_in_force_on
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import all_units, town
 
@@ -24,11 +27,15 @@ NO_UNITS = "还没有录入单位，暂时不能登记。"
 
 
 def find_branch() -> Unit | None:
-    """Return the branch to which the person belongs as a Party member."""
+    """Return the branch to which the person belongs as a Party member; a guest's only while she takes part there."""
     if current_user.member_id is None:
         return None
     branches = select(Unit).join(Member, Member.branch_id == Unit.id)
-    return db.session.scalar(branches.where(Member.id == current_user.member_id))
+    takes_part = exists().where(
+        Fact.member_id == Member.id, Fact.unit_id == Unit.id, is_in_force_on(today(), *GUEST_STAYS)
+    )
+    is_there = or_(Member.standing != Standing.GUEST, takes_part)
+    return db.session.scalar(branches.where(Member.id == current_user.member_id, is_there))
 
 
 def find_home() -> Unit | None:

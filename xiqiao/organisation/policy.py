@@ -40,6 +40,8 @@ def kinds_to_found(person: Person, parent: Unit) -> list[UnitKind]:
     """
     kinds = UnitKind if holds_any(person, OFFICE) else [UnitKind.PARTY_GROUP]
     possible_kinds = [kind for kind in kinds if why_not_below(kind, parent.kind, parent.form) is None]
+    if parent.is_functional:  # a 党小组 needs a 组织关系 at its branch
+        possible_kinds = [kind for kind in possible_kinds if kind is not UnitKind.PARTY_GROUP]
     if not possible_kinds:
         raise RuleBroken(f"{parent.short_name}下面不能再设单位。")
     return possible_kinds

@@ -18,7 +18,7 @@ from xiqiao.core.storage.statements import built_once
 from xiqiao.core.text.phones import is_mobile
 from xiqiao.members.facts import FactKind, valid_facts
 from xiqiao.members.models import Member
-from xiqiao.members.register.fact_queries import facts_of
+from xiqiao.members.register.fact_queries import facts_of, standing_text
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
 from xiqiao.resources.models import Place
@@ -40,6 +40,10 @@ class Leaver:
     def is_gone(self) -> bool:
         """Return whether the member died, or left the Party or the town."""
         return self.member is not None and self.member.standing not in HERE
+
+    @property
+    def standing_text(self) -> str:
+        return standing_text(self.member) if self.member else ""
 
     @cached_property
     def unit(self) -> Unit:
