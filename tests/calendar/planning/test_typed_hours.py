@@ -38,3 +38,11 @@ def test_former_whole_day_is_not_announced_as_midnight(visitor):
     event = loaded(event_id)
     for text in (feng.open(f"{path}/text").words, card_entry(event, local_facts_of(event), [], None).note):
         assert ("原定" in text, "00:00" in text) == (True, False)
+
+
+def test_edit_form_shows_the_last_day_that_it_would_keep(visitor):
+    feng, day = visitor("feng"), week_without_holiday(10)
+    night, trip = (published(day=day, starts="21:00", ends=ends).id for ends in ("24:30", "36:00"))
+    assert "最后一天" in feng.open(f"/calendar/events/{trip}/edit").words.partition("参加人员、回复和承办")[0]
+    feng.fill_in(f"/calendar/events/{night}/edit", starts="19:00", ends="21:00", reason="提前")
+    assert loaded(night).ends_at == at(day, "21:00")
