@@ -48,7 +48,7 @@ def test_hours_that_an_event_gets_later_end_its_replies():
         answer(event, "何炳坤", at=at(DAY, "10:00"))
 
 
-def test_typed_deadline_holds_for_members_but_not_for_their_clerk(monkeypatch):
+def test_typed_deadline_ends_replies_and_their_reminder_at_midnight(monkeypatch):
     hush()
     event = published(wants_reply=True, reply_until=at(DAY, "0:00"), **AFTERNOON)
     with pytest.raises(RuleBroken, match="回复已经截止"):

@@ -3,7 +3,6 @@
 from xiqiao.core.authority import may
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.times.times_of_day import clock_of
-from xiqiao.meetings.attendance.times import next_day_until
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.policy import is_vote_on_criticism
 from xiqiao.meetings.votes.models import Vote
@@ -53,7 +52,7 @@ def attendance_sentence(
         roll = (
             VotingRoll.from_json(stored_vote.roll)
             if stored_vote
-            else voting_roll_requiring_time(meeting.attendance, rule, minute, next_day_until(meeting.sitting))
+            else voting_roll_requiring_time(meeting.attendance, rule, minute)
         )
     except RuleBroken:
         return None

@@ -38,12 +38,10 @@ class VotingRoll:
         return cls(**values | people)
 
 
-def voting_roll(
-    lines: Sequence[Attendance], rule: VotingRule, minute: int | None, next_day_until: int = 0
-) -> VotingRoll:
+def voting_roll(lines: Sequence[Attendance], rule: VotingRule, minute: int | None) -> VotingRoll:
     """Return the people who are counted at that minute. Raises RuleBroken if one of them is not marked yet.
 
-    Without a minute, 迟到 and 早退 are ignored. Times before the minute `next_day_until` are after midnight.
+    Without a minute, 迟到 and 早退 are ignored.
     """
     if rule.body is Body.OTHERS:
         return VotingRoll()
@@ -51,11 +49,7 @@ def voting_roll(
     unmarked = [line.name for line in lines if line.presence is None and is_counted(line, rule)]
     if unmarked:
         raise RuleBroken(f"还有 {len(unmarked)} 人没有登记到会情况（{first_five(unmarked)}），登记以后才能记录表决。")
-    present_ids = {
-        line.member_id
-        for line in lines
-        if line.was_there_at(minute, counts_online=rule.counts_online, next_day_until=next_day_until)
-    }
+    present_ids = {line.member_id for line in lines if line.was_there_at(minute, counts_online=rule.counts_online)}
     expected_ids = {line.member_id for line in lines if line.is_expected}
     entitled = tuple((line.member_id, line.name) for line in lines if may_vote(line, rule))
     present = tuple((member_id, name) for member_id, name in entitled if member_id in present_ids)
@@ -81,11 +75,9 @@ def is_counted(line: Attendance, rule: VotingRule) -> bool:
     return may_vote(line, rule) or (line.is_expected and _is_quorum_of_members(rule))
 
 
-def voting_roll_requiring_time(
-    lines: Sequence[Attendance], rule: VotingRule, minute: int | None, next_day_until: int = 0
-) -> VotingRoll:
+def voting_roll_requiring_time(lines: Sequence[Attendance], rule: VotingRule, minute: int | None) -> VotingRoll:
     """Return the `voting_roll`, but refuse a missing minute if somebody came late or left early."""
-    roll = voting_roll(lines, rule, minute, next_day_until)
+    roll = voting_roll(lines, rule, minute)
     refuse_untimed(lines, rule, minute)
     return roll
 
