@@ -51,6 +51,10 @@ def issue_own_slip(login: str = JUDGE) -> str:
     return f"/judge-slips/{slips.code_of(slips.valid_slip(judge))}"
 
 
+def guest_login() -> str:
+    return loaded(1).judges[-1].account.login
+
+
 def issue_guest_slip() -> str:
     """Issue a slip to the guest of round 1, and return its path."""
     round_ = loaded(1)

@@ -10,8 +10,7 @@ from operator import attrgetter
 import pytest
 
 from tests.accounts.access import FRESH, activate, disable, end_role, enter_today
-from tests.accounts.keys import CLERK, JUDGE, Keyring, issue_guest_slip
-from tests.appraisal.rounds.helpers import loaded
+from tests.accounts.keys import CLERK, JUDGE, Keyring, guest_login, issue_guest_slip
 from tests.calendar.helpers import card_path
 from tests.home.handing_over import handed_over
 from tests.members.people import transfer
@@ -72,10 +71,6 @@ def signed_in(keys, login):
     browser = Visitor(keys.intranet)
     browser.sign_in_as(login)
     return browser
-
-
-def guest_login():
-    return loaded(1).judges[-1].account.login
 
 
 def changes_password(login):

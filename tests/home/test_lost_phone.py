@@ -5,8 +5,7 @@ import re
 import pytest
 
 from tests.accounts.access import disable, enter_today
-from tests.accounts.keys import JUDGE, issue_feed, issue_guest_slip, issue_own_slip
-from tests.appraisal.rounds.helpers import loaded
+from tests.accounts.keys import JUDGE, guest_login, issue_feed, issue_guest_slip, issue_own_slip
 from tests.appraisal.short import second_round, short_round
 from tests.calendar.helpers import card_path
 from tests.home.handing_over import without_password
@@ -77,7 +76,7 @@ def test_judges_slip_is_listed_while_one_of_its_rounds_is_open(app, visitor, in_
     with in_db:
         short_round(Guest("何佩珊", None))
         second_round()
-        paths = [path_of(JUDGE), path_of(loaded(1).judges[-1].account.login)]
+        paths = [path_of(JUDGE), path_of(guest_login())]
     administrator = visitor("axi")
 
     def listed():
