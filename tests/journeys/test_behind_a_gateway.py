@@ -52,6 +52,10 @@ def test_member_reply_and_offline_scoring_work_behind_a_gateway(phone, prefix):
 
     phone.open(judge_url).press("开始评分")
     phone.sees("2 站的评分表已下载")
+    phone.page.go_back()
+    phone.arrives("我的评分表")  # and not the slip
+    phone.page.go_forward()
+    phone.sees("2 站的评分表已下载")
     phone.step("stations")
     phone.page.get_by_role("link", name="东一服务站").click()
     rate(phone.page, ("场所面积与安全", "无障碍与适老"))
