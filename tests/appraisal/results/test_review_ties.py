@@ -1,6 +1,8 @@
 """Stations with equal points: who is voted on, how a vote counts, and what pages say of them."""
 
+import re
 from dataclasses import replace
+from decimal import Decimal
 
 import pytest
 
@@ -13,7 +15,7 @@ from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decide_as_computed, decide_star
 from xiqiao.appraisal.results.ties import record_votes, tied_groups
 from xiqiao.appraisal.rounds.blockers import blockers
-from xiqiao.appraisal.rounds.rules import Tie, TieStep
+from xiqiao.appraisal.rounds.rules import RoundRules, Star, Tie, TieStep
 from xiqiao.appraisal.rounds.stages import Stage
 
 ALL_EQUAL = dict.fromkeys(("东一", "东二", "西一"), ["20"] * 5)
@@ -83,6 +85,16 @@ class TestEqualStations:
         round_, (_, second, _) = decided(almost, rules=replace(ONE_OF_FIVE, ties=()))
         adjusted(second, AdjustmentKind.BONUS, "1")
         assert "东一服务站、东二服务站在名额边缘并列" in "".join(blockers(round_))
+
+
+def test_open_tie_under_the_cap_names_no_other_star(in_db, lin):
+    stars = (Star(5, Decimal(99)), Star(4, Decimal(95)), Star(3, Decimal(70)))
+    in_db(lambda: closed(EQUAL, rules=RoundRules(stars=stars, most=1)))
+    for path in ("/rounds/1", "/rounds/1/results"):
+        words = lin.open(path).words
+        assert "待评审会决定" in words
+        assert re.findall(r"距.星分数线差 [\d.]+", words) == [], path
+    assert "距四星" not in lin.open("/stations/1/star")
 
 
 def test_invalid_tie_votes_show_an_error_and_keep_the_typed_values(in_db, visitor):
