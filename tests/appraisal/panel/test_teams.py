@@ -234,3 +234,9 @@ class TestTheChoiceOfTeams:
                 assert ("不同的评委" in lin.open(path)) == is_remarked, (basis, most, path)
         lin.fill_in(self.PAGE, each="6")
         assert in_db(lambda: teams_remark(loaded(1))) == "", "one team"
+
+
+def test_judges_own_stations_come_first_when_she_declares_a_recusal(visitor, in_db):
+    in_db(lambda: divided(Stage.SCORING))
+    boxes = visitor("judge-e").open("/rounds/1/panel/own").document.all("input")
+    assert [box["value"] for box in boxes if box.get("name") == "stations"] == ["3", "1", "2"]
