@@ -25,6 +25,6 @@ class Replacement(NamedTuple):
 
 def replacements_in(grid: FigureGrid) -> list[Replacement]:
     """Return the cells that differ from a collected mark, also those that the person chose to keep."""
-    cells = [cell for cell in grid.cells if cell.is_replacement]
+    cells = [cell for cell in grid.collected_cells if cell.is_replacement]
     marks = current_shared_marks(grid.round) if cells else {}
     return [Replacement(cell, marks[cell.station.id, cell.indicator.id]) for cell in cells]
