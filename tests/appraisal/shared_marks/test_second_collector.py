@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from tests.appraisal.office_figures.helpers import collecting_round, recuse
 from tests.appraisal.rounds.helpers import indicator, loaded, loaded_station, office
+from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.shared_marks.actions import collect_mark, last_second_name
 from xiqiao.core.clock import today
 
@@ -28,8 +29,9 @@ def test_last_second_collector_is_proposed_to_that_person_where_not_recused(visi
     assert proposed(visitor("judge-d"), 2) == ""
 
 
-def test_second_collector_of_an_earlier_day_is_not_proposed(context):
+def test_second_collector_of_an_earlier_day_or_another_round_is_not_proposed(context):
     round_ = collecting_round()
     collect("2", "评委b")
     by = office("judge-a")["by"]
     assert [last_second_name(round_, by, today() + timedelta(days)) for days in (0, 1)] == ["评委b", None]
+    assert last_second_name(Round(id=2), by, today()) is None
