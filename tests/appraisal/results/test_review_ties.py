@@ -88,12 +88,12 @@ class TestEqualStations:
 
 
 def test_open_tie_under_the_cap_names_no_other_star(in_db, lin):
-    stars = (Star(5, Decimal(99)), Star(4, Decimal(95)), Star(3, Decimal(70)))
+    stars = (Star(5, Decimal(99)), Star(4, Decimal(95)), Star(3, Decimal(80)))
     in_db(lambda: closed(EQUAL, rules=RoundRules(stars=stars, most=1)))
     for path in ("/rounds/1", "/rounds/1/results"):
         words = lin.open(path).words
         assert "待评审会决定" in words
-        assert re.findall(r"距.星分数线差 [\d.]+", words) == [], path
+        assert re.findall("距.星", words) == ["距三星"], f"only the third station has a distance on {path}"
     assert "距四星" not in lin.open("/stations/1/star")
 
 
