@@ -13,6 +13,7 @@ from tests.support.cast import account, person
 from tests.support.database import stored_rows
 from xiqiao.accounts.admin.actions import issue_slip
 from xiqiao.appraisal.new_round.actions import Guest
+from xiqiao.calendar.feeds.actions import feeds_of, revoke_feed
 from xiqiao.core.clock import now
 from xiqiao.members.facts import FactKind
 
@@ -51,6 +52,13 @@ def test_owner_gets_her_own_keys_with_links_and_nothing_ends(visitor, in_db, cle
         assert button in feng.open(keys[name]).words
     assert in_db(stored_rows) == before
     assert keys_on(visitor("zhou").open("/me")) == {"密码": "/me/password"}
+
+
+def test_revoked_feed_is_not_listed(visitor, in_db, clerk_path):
+    with in_db:
+        (feed,) = feeds_of(account("feng").id)
+        revoke_feed(feed, by=person("feng"), at=now())
+    assert "日历订阅" not in keys_on(visitor("feng").open("/me"))
 
 
 def test_only_who_may_disable_the_account_gets_its_keys(visitor, clerk_path):
