@@ -49,6 +49,8 @@ def test_unsaved_minutes_say_so_beside_the_caret(walker, house, look):
         with feng.without_network():
             go_on_typing()
             assert_in_sight(".unsaved", f"offline-{height}")
+            label = field.evaluate("field => getComputedStyle(field.form, '::before').content")
+            assert ("还没有存好" in label) is (height < 640), "the caret may be far above the status line"
         feng.sees("已保存")
         expect(field).to_have_css("background-color", saved_colour)
 
