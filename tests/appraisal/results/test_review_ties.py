@@ -94,6 +94,8 @@ def test_open_tie_under_the_cap_names_no_other_star(in_db, lin):
         words = lin.open(path).words
         assert "待评审会决定" in words
         assert re.findall("距.星", words) == ["距三星"], f"only the third station has a distance on {path}"
+        assert "未评上星级 1 个，未定 2 个" in words
+        assert not re.search(r"88\.50 (\d )?未评上", words), f"a tied station has no star on {path}"
     assert "距四星" not in lin.open("/stations/1/star")
 
 
