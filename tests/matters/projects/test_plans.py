@@ -38,7 +38,7 @@ def test_date_without_a_year_gets_the_earliest_year_that_puts_it_after_the_start
 
 def test_start_date_does_not_affect_explicit_years_or_relative_dates():
     typed_on, start = date(2027, 1, 5), date(2027, 3, 1)
-    days = [parse_day(text, typed_on, since=start) for text in ("2026-11-30", "明天", "20日", "年底")]
+    days = [parse_day(text, typed_on, since=start) for text in ("2026-11-30", "明天", "本月20日", "年底")]
     assert days == [date(2026, 11, 30), date(2027, 1, 6), date(2027, 1, 20), date(2027, 12, 31)]
     with pytest.raises(ValueError, match="没有这一天"):
         parse_day("2月29日", typed_on, since=date(2028, 3, 1))

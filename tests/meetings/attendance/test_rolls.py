@@ -68,6 +68,7 @@ def test_roll_refresh_copies_event_attendance_only_to_members_not_yet_marked(con
 
 def test_attendance_marks_are_restored_when_people_return_to_the_roll(start, person):
     meeting = start("第一小组")
+    meeting.sitting.starts_at = at(meeting.day, "0:00")  # so that an arrival at minute 0 fits
     marks = [
         AttendanceMark(member("冯月好").id, Presence.ONLINE, None, "在广州", 0, 1230),
         AttendanceMark(member("关树根").id, Presence.ABSENT, AbsenceReason.AGE, "", None, None, today(), "送学"),
