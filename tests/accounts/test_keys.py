@@ -1,4 +1,4 @@
-"""Which event ends which key. A key that a row does not name must go on working."""
+"""Table of events and the keys that they end. A key that a row does not name must go on working."""
 
 import ast
 import sqlite3
