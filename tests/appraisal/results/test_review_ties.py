@@ -99,6 +99,13 @@ def test_open_tie_under_the_cap_names_no_other_star(in_db, lin):
     assert "距四星" not in lin.open("/stations/1/star")
 
 
+def test_open_tie_for_a_quota_does_not_show_the_lower_star(in_db, lin):
+    in_db(lambda: closed(EQUAL, rules=ONE_OF_FIVE))
+    words = lin.open("/rounds/1").words
+    assert "共 3 个站点：三星 1 个，未定 2 个。" in words
+    assert re.findall(r"88\.50 (\S+) 待评审会决定", words) == ["未定"] * 4, "two rows each in the list and on the paper"
+
+
 def test_invalid_tie_votes_show_an_error_and_keep_the_typed_values(in_db, visitor):
     in_db(lambda: closed(EQUAL, rules=ONE_OF_FIVE))
     clerk = visitor("lin")
