@@ -6,7 +6,7 @@ from decimal import Decimal
 
 import pytest
 
-from tests.appraisal.results.helpers import EQUAL, ONE_OF_FIVE, adjusted, closed, decided, recomputed
+from tests.appraisal.results.helpers import EQUAL, ONE_OF_FIVE, adjusted, closed, decided, downloaded, recomputed
 from tests.appraisal.rounds.helpers import office, refused
 from xiqiao.appraisal.results.computation import changes_between
 from xiqiao.appraisal.results.lines import lines_of
@@ -104,6 +104,8 @@ def test_open_tie_for_a_quota_does_not_show_the_lower_star(in_db, lin):
     words = lin.open("/rounds/1").words
     assert "共 3 个站点：三星 1 个，未定 2 个。" in words
     assert re.findall(r"88\.50 (\S+) 待评审会决定", words) == ["未定"] * 4, "two rows each in the list and on the paper"
+    sheet = downloaded(lin, "/rounds/1/results/sheet.docx")
+    assert re.findall(r"88\.50 (\S+) 待评审会决定", sheet) == ["—"] * 2
 
 
 def test_invalid_tie_votes_show_an_error_and_keep_the_typed_values(in_db, visitor):
