@@ -3,14 +3,21 @@
 import http.client
 import socket
 from contextlib import closing
+from random import SystemRandom
 
 from tests.support.machine import PATIENCE
+from xiqiao.core.http.hosts import why_not_listen
+
+#: Outgoing connections get their ports from 32768 up, and could take one of those while a server still starts.
+_PORTS = range(20_000, 30_000, 2)
 
 
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return str(probe.getsockname()[1])
+def free_port() -> str:
+    """Return a free port. The next one is free too, because the launcher may start the public server on it."""
+    for port in SystemRandom().sample(_PORTS, len(_PORTS)):  # not seeded, so that parallel tests get different ports
+        if not (why_not_listen("127.0.0.1", port) or why_not_listen("127.0.0.1", port + 1)):
+            return str(port)
+    raise OSError("no port is free on 127.0.0.1")
 
 
 def is_listening(port: str) -> bool:
