@@ -8,7 +8,8 @@ from random import SystemRandom
 from tests.support.machine import PATIENCE
 from xiqiao.core.http.hosts import why_not_listen
 
-#: Outgoing connections get their ports from 32768 up, and could take one of those while a server still starts.
+#: Below 32768, where the ports of outgoing connections begin: a connection could take a server's port while it starts.
+#: Even numbers only, so that two pairs of ports never overlap.
 _PORTS = range(20_000, 30_000, 2)
 
 
