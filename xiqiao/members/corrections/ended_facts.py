@@ -46,7 +46,7 @@ def reopen_ended(fact: Fact, correction: Fact | None, *, reason: str, by: Person
     Facts that were given an end of their own are skipped, and so are stays at a dissolved unit. Raises RuleBroken if
     the 组织关系 would return to a dissolved unit.
     """
-    last_day = (correction and fact.until) or eve(fact.since)
+    last_day = fact.until if correction and fact.until else eve(fact.since)
     moments = _moments_of_move(fact, at_end=correction is not None)
     for original, latest in _superseded_with(fact, moments):
         if correction and latest.until and latest.until < fact.since:  # it ended with an earlier stay
@@ -89,7 +89,9 @@ def _moments_of_move(stay: Fact, *, at_end: bool) -> list[datetime]:
     moments = [versions[-1].entered_at]
     for new, old in pairwise(versions):
         ends_earlier = new.until and old.until and new.until < old.until
-        if ends_earlier if at_end else new.since < old.since:
+        begins_earlier = new.since < old.since
+        is_earlier = ends_earlier if at_end else begins_earlier
+        if is_earlier:
             moments.append(new.entered_at)
     return moments
 
