@@ -5,14 +5,15 @@ from flask_login import login_user
 from tests.accounts.access import end_role
 from tests.calendar.helpers import published
 from tests.members.people import take_part
-from tests.members.stays import ESTATE, leave_town_as_participant, outsider, staff
-from tests.support.cast import account, member, person, unit
-from tests.support.days import soon
+from tests.members.stays import ESTATE, leave_town_as_participant, outsider, staff, stop
+from tests.support.cast import account, member, one, person, unit
+from tests.support.days import ago, soon
 from xiqiao.accounts.grants.role_differences import differences
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import today
 from xiqiao.core.roles import Role
-from xiqiao.matters.own_units import find_branch
+from xiqiao.matters.models import Matter
+from xiqiao.matters.own_units import find_branch, find_home
 
 
 def explanations(login):
@@ -40,6 +41,26 @@ def test_leaver_reads_no_decisions_of_her_former_village(app, context):
         with app.test_request_context():
             login_user(person(login))
             assert find_branch() == branch, login
+
+
+def test_leaver_reports_to_her_estate_and_a_participant_to_her_own_branch(visitor, in_db):
+    with in_db:
+        leave_town_as_participant("何炳坤")
+        take_part("麦小苗")
+    for login in ("hebo", "mai"):
+        visitor(login).fill_in("/matters/new", text=f"{login}：路灯不亮")
+    with in_db:
+        assert one(Matter, text="hebo：路灯不亮").unit_id == unit(ESTATE).id
+        assert one(Matter, text="mai：路灯不亮").unit_id == unit("东一").id
+
+
+def test_estate_is_a_leavers_home_but_not_her_branch_and_only_while_she_takes_part(app, context):
+    leave_town_as_participant("何炳坤")
+    with app.test_request_context():
+        login_user(person("hebo"))
+        assert (find_home(), find_branch()) == (unit(ESTATE), None)
+        stop(member("何炳坤"), until=ago(1))
+        assert find_home().id == person("hebo").unit_id
 
 
 def test_departure_of_a_clerk_who_takes_part_leads_to_her_handover(visitor, in_db):

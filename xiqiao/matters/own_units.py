@@ -38,9 +38,21 @@ def find_branch() -> Unit | None:
     return db.session.scalar(branches.where(Member.id == current_user.member_id, is_there))
 
 
+def _find_host_branch() -> Unit | None:
+    """Return the branch at which the person is a guest today; of several, the one that she joined last."""
+    if current_user.member_id is None:
+        return None
+    stays = select(Unit).join(Fact, Fact.unit_id == Unit.id)
+    stays = stays.where(Fact.member_id == current_user.member_id, is_in_force_on(today(), *GUEST_STAYS))
+    return db.session.scalar(stays.order_by(Fact.since.desc(), Fact.id.desc()).limit(1))
+
+
 def find_home() -> Unit | None:
-    """Return the person's branch, else the unit of the account, else the town; None if no unit exists yet."""
-    branch = find_branch()
+    """Return the person's branch, else her host's, else the account's unit, else the town; None without any unit.
+
+    Reports go there. Somebody who has left the town may still have a host, so rights must ask `find_branch` instead.
+    """
+    branch = find_branch() or _find_host_branch()
     if branch is not None:
         return branch
     return db.session.get(Unit, current_user.unit_id) if current_user.unit_id else town()
