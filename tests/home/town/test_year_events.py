@@ -50,16 +50,18 @@ def add_arrival(event, name, day):
     db.session.add(Arrival(event_id=event.id, member_id=member(name).id, at=at(day), by_name=name))
 
 
-def test_list_has_the_published_events_that_begin_in_the_year(office):
+def test_list_has_the_published_events_of_the_year(office):
     tour = published("东一", MAY, title="红色研学", theme="游红色西樵", route=one(Route, name=ROUTE), teaching="村史")
     host = tour.unit.name
     other = published("东二", date(YEAR, 12, 30), ends_at=at(date(YEAR + 1, 1, 2))).unit.name
-    published("东一", date(YEAR - 1, 12, 30), title="去年的", ends_at=at(date(YEAR, 1, 2)))
+    published("东一", date(YEAR - 1, 12, 30), title="展览", ends_at=at(date(YEAR, 1, 2)))
+    published("东一", date(YEAR - 1, 12, 31), title="除夕", starts="21:00", ends_at=at(date(YEAR, 1, 1), "00:30"))
     published("东一", date(YEAR + 1, 1, 1), title="明年的")
     plan_event(drawn_up("东一", MAY, title="草稿"))
     cancelled("东一", date(YEAR, 6, 1), title="诗会")
     published("东一", date(YEAR, 7, 1), title="党课", ends_at=at(date(YEAR, 7, 31))).is_provisional = True
     assert rows_of(office) == [
+        (f"{YEAR - 1}-12-30至{YEAR}-01-02", host, "展览", "主题党日", None, "已结束", None, None),
         (str(MAY), host, "红色研学", "游红色西樵", ROUTE, "已结束", None, None),
         (f"{YEAR}-06-01", host, "诗会", "主题党日", None, "已取消", None, None),
         (f"{YEAR}-07-01至{YEAR}-07-31", host, "党课", "主题党日", None, "已结束，日子待定", None, None),
@@ -96,6 +98,14 @@ def test_nobody_counts_twice_in_a_joint_meeting_or_in_a_second_record(office):
         final = {"state": MeetingState.FINAL, "finalised_at": now(), "present": present}
         db.session.execute(update(Meeting).filter_by(id=record.id).values(final))
     assert [row[-2] for row in rows_of(office)] == [9, 4]
+
+
+def test_final_record_without_a_figure_gives_no_head_count(office):
+    event_id = published("东一", MAY).id
+    record = finalised("东一")
+    record.sitting.event_id = event_id
+    record.expected = record.present = None
+    assert [row[-2] for row in rows_of(office)] == [None]
 
 
 def test_title_that_looks_like_a_formula_stays_text(office):

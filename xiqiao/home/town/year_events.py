@@ -1,8 +1,6 @@
 """全镇活动: the events of a year with their head counts, as rows of a download."""
 
-from datetime import date
-
-from sqlalchemy import select
+from sqlalchemy import ColumnElement, and_, select
 from sqlalchemy.orm import joinedload
 
 from xiqiao.calendar.agenda.criteria import AgendaCriteria, Scope, meets_criteria
@@ -24,14 +22,15 @@ EVENT_HEADERS = ("日期", "承办", "名称", "主题", "线路", "状态", "�
 
 
 def event_rows(year: int) -> list[list[Value]]:
-    """List the events of the town's calendar that begin in the year. A head count stays empty if nobody counted."""
+    """List the events of the town's calendar in the year. A head count stays empty if nobody counted."""
     first_day, last_day = year_span(year)
     viewer = viewer_of(require_user())
     is_in_calendar = meets_criteria(AgendaCriteria(viewer, Scope.TOWN, since=first_day, until=last_day))
-    events = visible_events(viewer).where(is_in_calendar, Event.day >= first_day)
+    events = visible_events(viewer).where(is_in_calendar)
     events = events.options(joinedload(Event.unit), joinedload(Event.theme), joinedload(Event.route))
-    recorded = _recorded_counts(first_day, last_day)
-    arrived = arrival_counts(first_day, last_day)
+    is_in_year = and_(Event.day <= last_day, Event.last_day >= first_day)
+    recorded = _recorded_counts(is_in_year)
+    arrived = arrival_counts(is_in_year)
     at = now()
     return [
         [
@@ -45,17 +44,18 @@ def event_rows(year: int) -> list[list[Value]]:
             arrived.get(event.id),
         ]
         for event in db.session.scalars(events)
+        if last_evening(event) >= first_day  # an evening of 31 December may end after midnight
     ]
 
 
-def _recorded_counts(since: date, until: date) -> dict[int, int]:
-    """Return the 实到 of final records by event id, for the events that begin in this period.
+def _recorded_counts(is_chosen: ColumnElement[bool]) -> dict[int, int]:
+    """Return the 实到 of final records by event id, for the events that meet this condition.
 
     Nobody counts twice. A record of a joint meeting belongs to the unit's own event, if it has one. Of a unit's
     several records of one event, such as a 党员大会 and a 党课, the largest counts.
     """
     records = select(Meeting.id, Meeting.unit_id, Meeting.present, Event.id.label("event_id")).join(Meeting.sitting)
-    records = records.where(Meeting.state.in_(SETTLED), Meeting.present.is_not(None), Event.day.between(since, until))
+    records = records.where(Meeting.state.in_(SETTLED), Meeting.present.is_not(None), is_chosen)
     linked = db.session.execute(records.join(Event, Event.id == Sitting.event_id)).all()
     held_jointly = db.session.execute(records.join(Event, is_held_jointly()).order_by(Event.id)).all()
     by_id = {record.id: record for record in (*linked, *held_jointly)}
