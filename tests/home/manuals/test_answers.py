@@ -39,8 +39,8 @@ ANSWERED = (
     ("zhou", "补评", "只勾选要补评的站点"),
     ("zhou", "去年有多少星级站点", "往年年底的名单"),
     ("zhou", "光荣在党50年名单", "各类名单"),
-    ("zhou", "红色文化年", "全镇活动名单"),
-    ("zhou", "今年研学有多少人参加", "全镇活动名单"),
+    ("zhou", "红色文化年", "“全镇活动”名单"),
+    ("zhou", "今年研学有多少人参加", "“全镇活动”名单"),
 )
 
 
@@ -67,7 +67,7 @@ def test_row_shows_one_question_and_is_found_by_its_hidden_wordings(visitor):
 
 def test_study_tours_lead_to_their_routes_and_to_their_count(visitor):
     texts = "".join(answers(visitor("zhou"), "研学").values())
-    assert ("红色线路" in texts, "全镇活动名单" in texts) == (True, True)
+    assert ("红色线路" in texts, "“全镇活动”名单" in texts) == (True, True)
 
 
 def test_each_row_is_found_by_the_question_that_it_shows(visitor):
