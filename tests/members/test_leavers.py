@@ -4,7 +4,7 @@ from flask_login import login_user
 
 from tests.accounts.access import end_role
 from tests.calendar.helpers import published
-from tests.members.people import take_part
+from tests.members.people import enter, take_part
 from tests.members.stays import ESTATE, leave_town_as_participant, outsider, staff, stop
 from tests.support.cast import account, member, one, person, unit
 from tests.support.days import ago, soon
@@ -14,6 +14,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.roles import Role
 from xiqiao.matters.models import Matter
 from xiqiao.matters.own_units import find_branch, find_home
+from xiqiao.members.facts import FactKind
 
 
 def explanations(login):
@@ -54,13 +55,13 @@ def test_leaver_reports_to_her_estate_and_a_participant_to_her_own_branch(visito
         assert one(Matter, text="mai：路灯不亮").unit_id == unit("东一").id
 
 
-def test_estate_is_a_leavers_home_but_not_her_branch_and_only_while_she_takes_part(app, context):
+def test_present_stay_gives_a_leaver_a_home_but_no_branch(app, context):
     leave_town_as_participant("何炳坤")
+    enter(member("何炳坤"), FactKind.HOSTED, str(ago(5)), place=unit("西一"))
+    stop(member("何炳坤"), FactKind.HOSTED, until=ago(2))
     with app.test_request_context():
         login_user(person("hebo"))
         assert (find_home(), find_branch()) == (unit(ESTATE), None)
-        stop(member("何炳坤"), until=ago(1))
-        assert find_home().id == person("hebo").unit_id
 
 
 def test_departure_of_a_clerk_who_takes_part_leads_to_her_handover(visitor, in_db):

@@ -6,8 +6,10 @@ from sqlalchemy import select
 from tests.support.cast import member, person, unit
 from tests.support.undo import assert_undo_restores
 from xiqiao.core.clock import today
+from xiqiao.core.db import db
 from xiqiao.members.models import Visit
-from xiqiao.members.visits.actions import plan_visit
+from xiqiao.members.visits.actions import plan_visit, withdraw_visits
+from xiqiao.members.visits.queries import open_visits
 
 #: Two members of 樵东村, and one of 樵西村. Their visits have the ids 1 to 3.
 NAMES = ("关树根", "潘秀珍", "邓建业")
@@ -58,3 +60,9 @@ def test_cancelling_spares_made_visits_and_those_of_other_units(visitor, stored)
     assert "已取消 1 项走访安排" in clerk.open("/visits")
     assert "请勾选还没有登记的" in clerk.post("/visits", status=409, chosen=["1", "3"], **CANCEL)
     assert stored(select(Visit.id).order_by(Visit.id)) == [1, 3]
+
+
+def test_action_cancels_only_the_plans_that_the_person_may_keep(context):
+    visits = db.session.scalars(open_visits(person("lin"))).all()
+    assert withdraw_visits(visits, by=person("jie")) == 1
+    assert sorted(db.session.scalars(select(Visit.id))) == [1, 2]
