@@ -37,3 +37,8 @@ def test_lead_office_is_previewed_and_stored_also_by_an_earlier_answer(answered)
         events = [one(Event, title=f"{month}月活动{number}") for number in range(len(ORGANISERS))]
         assert [event.unit_id for event in events] == hosts
         assert [event.content for event in events] == ["承办：文联", "承办：樵东村妇联", "", "承办：团委", "", ""]
+
+
+def test_only_a_branch_is_offered_for_renaming(answered, visitor):
+    page = visitor("lin").open(f"/imports/batches/{confirmed(answered).id}")
+    assert [word for word in ANSWERS if f"表里是“{word}”" in page] == ["东壹"]

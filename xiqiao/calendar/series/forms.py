@@ -56,7 +56,7 @@ class SeriesForm(PlannedForm):
     )
     shift = enum_field("遇节假日、周末", Shift, validators=[not_blank("请选择。")], default=Shift.LATER)
     since = DayField("从哪天起", [not_blank("请填写开始日期。")], is_planned=True)
-    until = DayField("到哪天为止", [Optional()], is_planned=True, description="长期的不填，系统每晚往后排满一年")
+    until = DayField("到哪天为止", [Optional()], is_planned=True, description="长期的不填，系统一直往后排一年左右")
     units = TicksField("由哪些单位举行", coerce=int, description="每个单位各是一次活动，各自的党员参加")
     window_days = IntegerField(
         "各单位可以前后挪几天", [Optional(), NumberRange(0, 31, "应在 0 到 31 之间。")], default=0
