@@ -23,8 +23,10 @@ from xiqiao.jobs.time_limit import time_limit
 from xiqiao.matters.projects.import_cells import parse_period
 from xiqiao.meetings.reading import formatted_text, marks, pasted_headings
 from xiqiao.meetings.reading.facts import read_lecture
+from xiqiao.meetings.reading.head import count_heads, title_of
 from xiqiao.meetings.reading.tasks import read_tasks
 from xiqiao.meetings.reading.text import Minutes, RollName
+from xiqiao.meetings.reading.unread import uncertain_counts, unread_absences
 from xiqiao.meetings.reading.votes import read_votes
 from xiqiao.members.register.typed_names import typed_names_in
 from xiqiao.organisation.unit_names import form_meant, normalised_name, without_council
@@ -70,13 +72,18 @@ def minutes_of(text: str) -> Minutes:
 
 def read_marks(text: str) -> None:
     sentences = marks.sentences_in(text)
-    marks.meeting_days_in(sentences, DAY)
+    for mark in marks.meeting_days_in(sentences, DAY):
+        marks.has_whole_hours(mark)
     marks.names_in_order(text, NAMES)
     marks.places_in(sentences)
     marks.people_in_role(sentences, "chair", NAMES)
     marks.away_in(sentences, NAMES)
     marks.came_lists(sentences)
     marks.guests_in(sentences)
+    unread_absences(sentences, NAMES, sentences)
+    uncertain_counts(sentences)
+    count_heads(text)
+    title_of(text)
     for sentence in sentences:
         marks.head_counts_in(sentence)
         marks.in_favour_in(sentence)
