@@ -24,7 +24,8 @@ TALLY = "罗耀祥8票，梁小红7票，何炳文4票"
 
 
 def unread(text):
-    return unread_absences(head_of(text), NAMES, marks.sentences_in(text))
+    head = head_of(text)
+    return unread_absences(head, marks.away_in(head, NAMES), marks.sentences_in(text))
 
 
 def one_press(text):
@@ -89,6 +90,7 @@ def test_row_with_more_than_its_absentees_is_quoted(rows, quoted):
         ("缺席：何棠\n参加人员：罗耀祥，梁小红，何棠", ["何棠"]),
         ("缺席：何棠\n重温誓词", ["何棠"]),
         ("何棠、麦明等2人在外务工，未能到会", ["何棠", "麦明"]),
+        ("何棠、麦明外出务工。何棠、麦明会前向支部交了书面意见", ["何棠", "麦明"]),
         ("何棠因病请假\n麦明因事请假", ["何棠", "麦明"]),
         ("缺席人员：\n1.何棠（因病）\n2.麦明（因事）\n一、学习", ["何棠", "麦明"]),
     ],
