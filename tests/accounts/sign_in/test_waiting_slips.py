@@ -41,3 +41,8 @@ def test_slip_is_not_called_usable_once_its_issuer_has_lost_her_role(visitor, in
 def test_expired_slip_is_not_usable(context):
     slip_for("mai")
     assert [has_usable_slip(account("mai"), now() + timedelta(days=days)) for days in (0, 30)] == [True, False]
+
+
+def test_code_typed_in_full_width_is_accepted(visitor, in_db):
+    code = "".join(chr(ord(character) + 0xFEE0) for character in in_db(lambda: slip_for("feng")))
+    assert visitor().fill_in("/activate", code=code).location == "/activate/password"

@@ -70,7 +70,7 @@ def test_post_import_skips_non_party_posts_and_names_them_in_a_warning():
     assert reading(
         PostsImporter, "单位 姓名 职务|东一 陆金|东一 陆银 村主任|东一 陆铜 村主任|东一 陆铁 团支部书记"
     ) == [
-        "东一：请核对 村主任、团支部书记没有读入。这里只登记党内职务；是党内职务的，请写成书记、副书记、委员或党小组组长。",
+        "东一：请核对 村主任、团支部书记没有读入。这里只登记党内职务；是党内职务的，请写成书记、副书记、委员或党小组组长。 skipped",
     ]
 
 

@@ -61,7 +61,7 @@ class SheetReader:
         """Read and return all data rows, and add warnings about skipped rows and vague remarks to the table."""
         rows = [*self._read_rows()]
         for reason, texts in self.skipped_texts.items():
-            self.table.note(WARNING, "、".join(dict.fromkeys(texts)) + reason)
+            self.table.note(WARNING, "、".join(dict.fromkeys(texts)) + reason, kind=FindingKind.SKIPPED)
         summarise_remarks(self.table, rows)
         return rows
 

@@ -37,6 +37,7 @@ class FindingKind(StrEnum):
     NO_ROWS = "no_rows"  # a list that has its header and nothing to import
     LAYOUT = "layout"  # no choice of columns could explain the sheet
     OUT_OF_REACH = "out_of_reach"  # filled columns that are not read until the file is corrected
+    SKIPPED = "skipped"  # cells that were left out, and their rows with them
 
 
 #: Start of the finding about a dropped cell. Stored previews are grouped by it, so do not reword it.
