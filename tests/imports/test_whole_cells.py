@@ -110,7 +110,7 @@ def test_grouped_phone_is_still_read():
     [
         ("places", "名称 所属单位 类别 容纳人数|官山书屋 樵东村 党群服务站 30余人", "D2“30余人” 这一格没有读入"),
         ("projects", "项目名称 责任单位 投资（万元）|路灯 樵东村 20万元（镇）+10万元", "表里是 20万元（镇）+10万元"),
-        ("posts", "单位 姓名 职务|东一 麦小苗 党小组组长|东一 冯月好 村主任|东一 谭永福 纪检委员", "村主任没有读入"),
+        ("posts", "单位 姓名 职务 任职日期|东一 冯月好 村主任 _|东二 谭永福 纪检委员 2026-3-1", "村主任没有读入"),
     ],
 )
 def test_preview_quotes_a_cell_that_it_did_not_read_whole(lin, kind, rows, words):

@@ -1,9 +1,12 @@
 """The office pastes the five 统一核查项 of the demo's table for a hundred stations."""
 
+from playwright.sync_api import expect
 from sqlalchemy import func, select
 
+from tests.appraisal.office_figures.helpers import GRID
 from tests.appraisal.rounds.helpers import judge_account, office
 from tests.appraisal.short import PANEL
+from tests.journeys.browser_user import PHONE
 from tests.support.cast import unit
 from xiqiao.appraisal.new_round.actions import begin_round
 from xiqiao.appraisal.rounds.planning import new_round
@@ -26,10 +29,10 @@ CHOICES = {
 }
 
 
-def begin_hundred():
-    """Begin a round of a hundred stations, and return their names."""
+def begin_with(count):
+    """Begin a round of so many stations, and return their names."""
     kind, village = PlaceKind.SERVICE_STATION, unit("东一")
-    names = [f"樵乐{number}经济社党群服务站" for number in range(100)]
+    names = [f"樵乐{number}经济社党群服务站" for number in range(count)]
     places = [add_resource(Place(name=name, kind=kind, unit=village), by=None) for name in names]
     year = today().year
     round_ = new_round(Category.STATION, year, "星级评定")
@@ -43,7 +46,7 @@ def begin_hundred():
 
 def test_office_pastes_five_collected_items_for_a_hundred_stations(walker, house):
     with house.app.app_context():
-        names = begin_hundred()
+        names = begin_with(100)
     rows = [(name, n % 6, n % 3, n % 9, 8 - n % 4, n % 4, 2, 9, 1, 0) for n, name in enumerate(names)]
 
     lin = walker("lin").open("/rounds/1/collecting")
@@ -63,3 +66,26 @@ def test_office_pastes_five_collected_items_for_a_hundred_stations(walker, house
     lin.sees("已保存 500 格")
     with house.app.app_context():
         assert db.session.scalar(select(func.count()).where(SharedMark.origin == SharedOrigin.COLLECTED)) == 500
+
+
+def test_choice_renews_its_effect_in_place_and_stores_nothing(walker, house):
+    with house.app.app_context():
+        first, second = begin_with(2)
+    lin = walker("lin", size=PHONE).open(GRID)
+    lin.page.locator("#pasted").fill(f"站点\t甲\t乙\t丙\t值守\n{first}\t1\t1\t1\t0\n{second}\t1\t1\t1\t2")
+    lin.press("核对")
+    lin.sees("对上 2 个站点")
+    choice, effect = lin.page.locator("#column-4"), lin.page.locator("#effect-4")
+    choice.evaluate("choice => choice.scrollIntoView()")
+    top = choice.bounding_box()["y"]
+    choice.select_option(label="开放与值守（次数）")
+    expect(effect).to_contain_text(f"{second} 2 → 2 次，得 4 分")
+    choice.select_option(label="开放与值守（得分，折成次数）")
+    expect(effect).to_contain_text(f"{second} 2 → 1 次，得 2 分")
+    assert (choice.bounding_box()["y"], lin.page.evaluate("scrollY > 0")) == (top, True)
+    lin.step("effect")
+    with lin.without_network():
+        choice.select_option(label="开放与值守（次数）")
+        lin.waits_until_idle()
+        expect(effect).to_have_text("正在计算，没有显示的请点“重新核对”。")
+    assert house.ask(select(SharedMark.id).where(SharedMark.origin == SharedOrigin.COLLECTED)) == []
