@@ -57,3 +57,34 @@ def test_member_is_proposed_despite_her_day_of_joining(context):
 def test_other_columns_do_not_count_toward_the_most_people(context):
     table = "\n".join(["姓名|性别" + "|单位" * 9, *["雷永康|男" + "|区税务局" * 9] * 30])
     assert len(read(table)) == 30
+
+
+def test_header_names_the_columns_that_were_found(context):
+    for table, hint in {
+        WITH_BIRTH: "只读姓名、性别、出生年月这几列",
+        "姓名|性别|生年月\n": "只读姓名、性别，没有找到出生年月",
+        "姓名|基本情况|\n|性别|出生年月\n": "只读姓名，没有找到性别、出生年月",
+    }.items():
+        header, *_ = read_participants(f"{table}雷永康".replace("|", "\t"), unit(ESTATE))
+        assert header.hint == f"表头：{hint}"
+
+
+def test_member_is_unticked_only_for_other_births_in_a_table_without_their_column(context):
+    """冯月好 was born in April 1985, and joined in June 2009."""
+    key = str(member("冯月好").id)
+    for table, is_ticked in {
+        "姓名|性别|生年月\n冯月好|女|1988.02": False,
+        "姓名|性别|生年月\n冯月好|女|19880203": False,
+        "姓名|性别|生年月\n冯月好|女|1988年2月生": False,
+        "姓名|基本情况|\n|性别|出生年月\n冯月好|女|1988.02": False,
+        "姓名|性别|生年月\n冯月好|女|1985.04": True,
+        "姓名|生年月|参加工作\n冯月好|198504|2003.07": True,
+        "姓名|性别|生年月\n雷永康|男|1988.02\n冯月好|女|\n任碧云|女|1990.03": True,
+        "姓名|性别|生年月\n雷永康|男|1988.02\n冯月好": True,
+        "姓名|电话|报到日期\n冯月好|0757-86881234|2026.05": True,
+        "姓名|出生年月|参加工作\n冯月好||2003.07": True,
+    }.items():
+        (person,) = (person for person in read(table) if person.name == "冯月好")
+        assert (person.proposed, key in person.options) == (key if is_ticked else "", True), table
+    member("冯月好").birth = None
+    assert read("姓名|生年月\n冯月好|1988.02")[0].proposed == key
