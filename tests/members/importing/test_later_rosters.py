@@ -162,7 +162,8 @@ def test_roster_import_can_exclude_incoming_floating_members_under_any_column_he
     for header in ("流动情况", "流入/流出", "管理方式", "备注"):
         path = uploaded(lin, roster(*lines, head=f"{HEAD} {header}"))
         page = answered_page(lin, path, unit_0=NOT_COME_IN)
-        assert re.search("1 人都读好了.*田启明.*1 人不导.*岑国栋", page.words), header
+        heading = "1 人可以导入" if header == "备注" else "1 人都读好了"  # the remark 流出 is to be checked
+        assert re.search(f"{heading}.*田启明.*1 人不导.*岑国栋", page.words), header
 
 
 def test_omitted_branch_is_reported_as_missing_only_if_the_roster_covers_its_village_or_town(lin):
