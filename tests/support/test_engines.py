@@ -52,6 +52,17 @@ def test_resetting_the_test_database_restores_its_initial_data(app, settings, ch
         assert db.session.scalar(text("PRAGMA integrity_check")) == "ok"
 
 
+def test_snapshot_has_the_rows_that_an_open_connection_keeps_in_the_log(app, settings):
+    with app.app_context():
+        db.session.execute(update(Unit).values(short_name="改过"))
+        db.session.commit()
+        kept = engines.keep(settings)
+    engines.renewed("sqlite")
+    with app.app_context():
+        engines.lay(kept, settings)
+        assert set(db.session.scalars(select(Unit.short_name))) == {"改过"}
+
+
 def test_killed_test_run_leaves_no_database_server_or_folder_behind(tmp_path):
     folder = tmp_path / "run"
     (folder / "server").mkdir(parents=True)
