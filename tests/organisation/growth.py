@@ -4,6 +4,7 @@ from sqlalchemy import select
 
 from tests.imports.books import book
 from tests.imports.staged import answered_page, confirmed_page, uploaded
+from tests.support.cast import unit
 from xiqiao.calendar.events.halls import local_place_text
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.queries import WHOLE_EVENTS
@@ -33,9 +34,12 @@ def bring(office, content, kind="members", heading="都读好了"):
     return path
 
 
-def plan_party_days(office, since, until):
+def plan_party_days(office, since, until, planner=None):
     with office.app.app_context():
-        path, kind_id = f"/calendar/series/new?unit={town().id}", kind_of("party_day").id
+        path, kind_id = (
+            f"/calendar/series/new?unit={(unit(planner) if planner else town()).id}",
+            kind_of("party_day").id,
+        )
     values = {"title": TITLE, "starts": "14:30", "place_words": "各支部党群服务站", "on_day": 18}
     page = office.fill_in(path, status=200, kinds=kind_id, since=str(since), until=str(until), **values)
     return office.submit(page, path, status=303).location

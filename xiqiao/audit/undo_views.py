@@ -1,10 +1,12 @@
 """The page that undoes an act of one's own."""
 
-from flask import Blueprint, Response, abort, url_for
+from flask import Blueprint, Response, abort, request, url_for
 
 from xiqiao.audit.undo import description_of, name_of, own_act, undo_own_act
 from xiqiao.core.authority import require, require_user
 from xiqiao.core.forms import Form, form_view
+from xiqiao.core.pages import render_page
+from xiqiao.core.storage.undo import later_uses
 
 bp = Blueprint("undo", __name__)
 
@@ -18,11 +20,14 @@ def undo(act_id: int) -> Response:
         abort(404)
     require("undo_own_act", act)
     name = name_of(act)
+    back = url_for("home.desk"), "工作台"
+    if request.method == "POST" and (uses := later_uses(act)):
+        return render_page("audit/undo_refused.html", 422, uses=uses, back=back)
     return form_view(
         Form(),
         lambda: undo_own_act(act, by=person),
         f"已撤回：{name}。",
-        (url_for("home.desk"), "工作台"),
+        back,
         then=lambda next_url: next_url,
         heading=f"撤回“{name}”？",
         submit="撤回",

@@ -1,4 +1,4 @@
-"""Messages about records that prevent the roll-back of an import, with links to those records."""
+"""Messages about records that prevent the roll-back of an import or the undo of an act, with links to them."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -12,6 +12,7 @@ from xiqiao.core.db import Base, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.http.features import is_served
 from xiqiao.core.storage.foreign_keys import keys_to, rows_referring
+from xiqiao.core.storage.undo import LaterUse
 
 
 class Obstacle(str):
@@ -65,6 +66,20 @@ def obstacle_link(obstacle: str) -> tuple[str, str] | None:
     except (NotFound, Refused):
         return None
     return (title, url) if is_served(url) else None
+
+
+def undo_obstacles(uses: Iterable[LaterUse]) -> list[tuple[str, tuple[str, str] | None]]:
+    """Return a sentence and a link for each record that these uses concern. Only the link names the record."""
+    obstacles = {(obstacle.table_name, obstacle.record_id): obstacle for obstacle in map(_undo_obstacle, uses)}
+    return [(obstacle, obstacle_link(obstacle)) for obstacle in obstacles.values()]
+
+
+def _undo_obstacle(use: LaterUse) -> Obstacle:
+    table_name = use.key.column.table.name
+    if not use.key.ondelete and (owner := _owner(use.key, use.later_row)):
+        return Obstacle(f"有{_pages[owner[0]].label}用到了这次新增的内容。", *owner)
+    label = _pages[table_name].label if table_name in _pages else "内容"
+    return Obstacle(f"这次新增的{label}后来有了回复、附件等。", table_name, use.inserted_row[use.key.column.name])
 
 
 @contextmanager
