@@ -39,16 +39,15 @@ def _was_converted(event: Event) -> bool:
 
 
 def take_recorded_time(event: Event, starts_at: datetime, ends_at: datetime | None, at: datetime) -> None:
-    """Give an open day the time of its final record, also after a correction. Other events keep their time."""
-    if is_period(event):
+    """Give the time of its final record to an event that `is_period`, or after a correction `has_recorded_day`."""
+    if not event.has_recorded_day:
         event.window_since = event.day
         event.window_until = event.last_day
         event.is_provisional = False
-    if event.has_recorded_day:
-        is_whole_day = not has_hours(starts_at, ends_at)
-        usual_length = ONE_DAY if is_whole_day else timedelta(minutes=USUAL_MINUTES)
-        set_times(event, starts_at, ends_at or starts_at + usual_length, is_whole_day=is_whole_day)
-        _mark_revised(event, at)
+    is_whole_day = not has_hours(starts_at, ends_at)
+    usual_length = ONE_DAY if is_whole_day else timedelta(minutes=USUAL_MINUTES)
+    set_times(event, starts_at, ends_at or starts_at + usual_length, is_whole_day=is_whole_day)
+    _mark_revised(event, at)
 
 
 def restore_period(event: Event, at: datetime) -> None:
