@@ -82,3 +82,13 @@ def test_visit_dated_after_a_death_that_was_entered_later_is_pointed_out(feng, v
     feng.fill_in(path, note="只改情况", status=303)
     feng.fill_in(path, made_on="2027-06-25", status=303)
     assert "在去世以后" not in feng.open(f"/members/{HEBO}")
+
+
+def test_plan_for_a_day_after_the_death_takes_a_visit_that_was_made_earlier(feng, in_db, stored):
+    path = plan(feng, "2027-07-01").location
+    page = feng.open(path)
+    in_db(DIE)
+    assert "走访日期不能在这以后" in feng.submit(page, path, status=422)
+    feng.submit(page, path, made_on="2027-06-25", status=303)
+    assert path in links_on(feng.open("/visits"))
+    assert "走访何炳坤" in feng.open(feng.fill_in(path, f"{path}/not-made").location)
