@@ -70,6 +70,11 @@ def test_study_tours_lead_to_their_routes_and_to_their_count(visitor):
     assert ("红色线路" in texts, "“全镇活动”名单" in texts) == (True, True)
 
 
+def test_answer_names_the_themes_of_the_campaign_since_none_bears_its_name(visitor):
+    text = next(iter(answers(visitor("zhou"), "红色文化年").values()))
+    assert "做红色达人、听红色党课、游红色西樵、传红色经典、建红色阵地" in text
+
+
 def test_each_row_is_found_by_the_question_that_it_shows(visitor):
     clerk = visitor("feng")
     rows = manuals()[QUESTIONS].passages[1:]
