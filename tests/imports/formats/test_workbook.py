@@ -226,7 +226,7 @@ ODS = """<x><date-style name="md"><day/></date-style><date-style name="ym"><year
 def test_ods_reader_returns_the_values_and_marks_hidden_or_merged_or_struck_cells(sheets_of):
     hidden, sheet = sheets_of(open_document("spreadsheet", ODS))
     days = [DAY | {"yearless": True}, DAY | {"dayless": True}, *[{"d": "2026-07-02"}] * 2]
-    assert sheet.rows == [[1, True, ["甲乙\n丙", None, 1.5, {"e": "#N/A"}]], [5, False, days], [6, False, days]]
+    assert sheet.rows == [[1, True, ["甲乙\n丙", None, "150%", {"e": "#N/A"}]], [5, False, days], [6, False, days]]
     assert (hidden.is_hidden, sheet.is_hidden, sheet.hidden_columns) == (True, False, [3, 4])
     assert (sheet.merged, sheet.struck) == ([[1, 1, 2, 3]], [[1, 0]])
 
