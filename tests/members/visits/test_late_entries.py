@@ -45,7 +45,7 @@ def plan(person, on, **options):
 def test_unplanned_visit_can_be_entered_up_to_the_members_last_day(go, last_day, too_late, feng, in_db, stored):
     in_db(go)
     assert "补登走访" in feng.open(f"/members/{HEBO}")
-    assert "请填走访的那一天" in plan(feng, too_late, status=422)
+    assert "走访日期：何炳坤" in plan(feng, too_late, status=422).words
     path = plan(feng, last_day).location
     assert "走访日期不能在这以后" in feng.fill_in(path, made_on=too_late, status=422)
     feng.fill_in(path, status=303)
@@ -54,7 +54,16 @@ def test_unplanned_visit_can_be_entered_up_to_the_members_last_day(go, last_day,
 
 def test_no_visit_is_planned_ahead_within_the_month_of_a_death(feng, in_db):
     in_db(lambda: enter(member(NAME), FactKind.DIED, "2027-07-01", is_rough=True))
-    assert "不能安排走访" in plan(feng, "2027-07-06", status=422)
+    assert "走访日期不能在这以后" in plan(feng, "2027-07-06", status=422)
+
+
+def test_visit_to_the_family_after_a_death_gets_the_same_refusal_on_both_pages(feng, in_db, stored):
+    path = plan(feng, "2027-06-25").location
+    in_db(DIE)
+    refusal = "何炳坤已去世，走访日期不能在这以后。去世以后慰问家属的，不在这里登记。"
+    assert refusal in plan(feng, "2027-07-02", status=422)
+    assert refusal in feng.fill_in(path, made_on="2027-07-02", status=422)
+    assert stored(select(Visit.made_on).filter_by(member_id=HEBO)) == [None]
 
 
 def test_plan_from_before_a_death_is_listed_for_its_own_page_but_on_no_desk(feng, visitor, in_db, stored):
