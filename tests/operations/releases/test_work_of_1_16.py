@@ -19,9 +19,10 @@ from tests.operations.releases.instances import shift_clock, upgraded
 from tests.support import engines
 from tests.support.cast import one
 from xiqiao.appraisal.office_figures.queries import stored_figures
+from xiqiao.calendar.days.texts import event_time_text
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import local
-from xiqiao.matters.models import Matter
+from xiqiao.matters.models import Matter, MatterState
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import is_unchanged
 
@@ -56,13 +57,29 @@ def test_record_out_for_signing_is_asked_once_about_its_hour(visitor, lin):
     assert "14:30–16:00" in paper_of(lin, 1)
 
 
-def test_converted_open_day_gives_its_record_the_day_of_the_minutes(visitor, in_db):
+def test_converted_open_day_takes_the_day_of_its_minutes_once_the_record_is_final(visitor, lin, in_db):
     event_id = in_db(lambda: one(Event, title="冬季专题党课").id)
     feng = Clerk(visitor("feng"), f"/meetings/new?event={event_id}")
-    feng.paste("时间：2026年12月15日下午3点\n温家兴讲党史。").press("开始记录")
+    head = "时间：2026年12月15日下午3点至4点\n地点：东一祠堂\n主持人：温家兴\n记录人：冯月好"
+    feng.paste(f"{head}\n温家兴讲党史。").press("开始记录")
     with in_db:
         sitting = loaded(3).sitting
         assert (f"{local(sitting.starts_at):%m-%d %H:%M}", sitting.has_repeated_times) == ("12-15 15:00", False)
+    feng.press("都对").press("温家兴", "lecturer").press("缺席 0 人").press("都没有").press("打印送签")
+    assert "12月11日" in lin.open(f"/calendar/events/{event_id}").words
+    lin.fill_in("/meetings/3/confirmation/paper")
+    assert in_db(lambda: event_time_text(one(Event, id=event_id))) == "2026年12月15日（周二）15:00–16:00"
+
+
+def test_report_that_a_night_closed_takes_its_call_and_is_handled_again(visitor, in_db):
+    def state():
+        matter = one(Matter, id=1)
+        return matter.state, matter.stage
+
+    assert in_db(state) == (MatterState.DONE, "")
+    wen = Clerk(visitor("wen"), "/matters/1").press("回访").tick("不满意").press("回访", text="修好两天又坏了")
+    assert "修好两天又坏了" in wen.page.words
+    assert in_db(state) == (MatterState.OPEN, "答复")
 
 
 def test_pasted_marks_keep_their_meaning_beside_a_new_paste(lin, in_db):
