@@ -101,3 +101,8 @@ def test_plan_for_a_day_after_the_death_takes_a_visit_that_was_made_earlier(feng
     feng.submit(page, path, made_on="2027-06-25", status=303)
     assert path in links_on(feng.open("/visits"))
     assert "走访何炳坤" in feng.open(feng.fill_in(path, f"{path}/not-made").location)
+
+
+def test_outsider_is_offered_no_late_entry_since_every_day_would_be_refused(feng, in_db):
+    page = feng.open(f"/members/{in_db(lambda: member('周外来').id)}")
+    assert ("组织关系在外" in page, "补登走访" in page) == (True, False)
