@@ -27,6 +27,11 @@ def test_cell_in_a_percentage_format_is_its_text(suffix):
     assert sheet.rows[1][2] == ["120%", "95%", "33.33%", 0, 0.5, 85]
 
 
+def test_percent_sign_that_only_pads_a_number_makes_no_percentage(tmp_path):
+    content = book([[0.5]], arrange=lambda sheet: setattr(sheet["A1"], "number_format", "0.00_%"))
+    assert unpack(on_disk(content, tmp_path), "清单.xlsx")[0].rows[0][2] == [0.5]
+
+
 def test_number_with_a_missing_style_is_read(tmp_path):
     content = archive(parts_of({"清单": '<sheetData><row r="1"><c r="A1" s="7"><v>0.5</v></c></row></sheetData>'}))
     assert unpack(on_disk(content, tmp_path), "清单.xlsx")[0].rows[0][2] == [0.5]
