@@ -145,7 +145,8 @@ def test_figure_with_a_meaning_of_its_own_leaves_the_count_certain(row):
 
 
 def test_share_of_the_expected_is_no_count():
-    assert expected_counts(["应到8人", "超过应到人数的80%", "占应到人数的87.5%", "超过应到人数的五分之四"]) == {8}
+    shares = ["超过应到人数的80%", "占应到人数的87.5%", "超过应到人数的五分之四", "超过应到人数的百分之八十"]
+    assert expected_counts(["应到8人", *shares]) == {8}
 
 
 @pytest.mark.parametrize(
