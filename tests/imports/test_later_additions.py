@@ -50,7 +50,7 @@ def assert_blocked(office, path, sentence, link):
 @pytest.mark.parametrize("kind", LISTS)
 def test_file_on_an_imported_record_blocks_the_roll_back_until_it_is_removed(kind, lin, in_db):
     text, find_page = LISTS[kind]
-    path = bring(lin, book(text), kind)
+    path = bring(lin, book(text), kind, heading="可以导入" if kind == "events" else "都读好了")
     page = in_db(find_page)
     lin.post(upload_path(lin.open(page)), file=(io.BytesIO(picture()), "合同.jpg"), status=303)
     assert_blocked(lin, path, "导入后加了照片、附件等", page)
