@@ -59,6 +59,14 @@ def test_file_on_an_imported_record_blocks_the_roll_back_until_it_is_removed(kin
     lin.open(page, status=404)
 
 
+def test_file_on_a_reopened_record_of_a_register_is_named_as_an_obstacle(lin, in_db):
+    path = bring(lin, book(REGISTER), "meetings_workbook")
+    page = f"/meetings/{in_db(lambda: db.session.scalar(select(Meeting.id)))}"
+    lin.fill_in(f"{page}/reopening", reason="补签到表", status=303)
+    lin.post(f"{page}/files", file=(io.BytesIO(picture()), "签到表.jpg"), status=303)
+    assert_blocked(lin, path, "导入后加了照片、附件等", page)
+
+
 def test_link_to_an_event_blocks_the_roll_back_of_a_register(lin, in_db):
     path = bring(lin, book(REGISTER), "meetings_workbook")
     with in_db:
