@@ -66,6 +66,12 @@ def test_visit_to_the_family_after_a_death_gets_the_same_refusal_on_both_pages(f
     assert stored(select(Visit.made_on).filter_by(member_id=HEBO)) == [None]
 
 
+def test_refusal_of_a_day_after_a_transfer_names_no_death(feng, in_db):
+    go, _, too_late = ENDS["transfer"]
+    in_db(go)
+    assert "何炳坤已转出本镇，不能安排走访" in plan(feng, too_late, status=422)
+
+
 def test_plan_from_before_a_death_is_listed_for_its_own_page_but_on_no_desk(feng, visitor, in_db, stored):
     path, later_path = (plan(feng, on).location for on in ("2027-06-25", "2027-07-01"))
     key = path.rpartition("/")[2]
