@@ -6,7 +6,7 @@ from sqlalchemy import bindparam
 from sqlalchemy.orm import selectinload
 
 from xiqiao.core.authority import Person, require_user
-from xiqiao.core.db import db
+from xiqiao.core.db import db, once_a_transaction
 from xiqiao.core.http.features import is_on
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.matters.models import Matter, Step
@@ -14,6 +14,9 @@ from xiqiao.matters.queries import visible_matters
 from xiqiao.matters.settings import VOTES
 from xiqiao.matters.workflow.vote_records import comparable_name, invalid_votes
 from xiqiao.meetings.models import Meeting
+from xiqiao.meetings.proposals.actions import Proposal
+from xiqiao.meetings.proposals.vote_kinds import VoteKind
+from xiqiao.meetings.votes.rules import RESOLUTION
 
 
 @dataclass(frozen=True)
@@ -34,7 +37,8 @@ def matters_at(meeting: Meeting) -> list[MatterAtMeeting]:
     """Return the matters that a meeting votes on, limited to those that the signed-in person may read."""
     if not is_on("matters"):
         return []
-    steps = db.session.execute(_steps_at_meeting(require_user()), {"meeting": meeting.id})
+    query, values = _steps_at_meeting(require_user()), {"meeting": meeting.id}
+    steps = once_a_transaction(f"steps_at_meeting:{meeting.id}", lambda: db.session.execute(query, values).all())
     recorded_subjects = {(vote.decision_key, comparable_name(vote.subject)) for vote in meeting.votes}
     matters = []
     for matter, step in steps:
@@ -46,6 +50,19 @@ def matters_at(meeting: Meeting) -> list[MatterAtMeeting]:
             MatterAtMeeting(matter, step, is_waiting=is_waiting, needs_vote=needs_vote, invalid_reason=invalid_reason)
         )
     return matters
+
+
+def kinds_to_offer(meeting: Meeting, proposal: Proposal) -> list[VoteKind]:
+    """Return the kinds on the card of a vote. What was read as a 决议 may be the vote that a matter waits for.
+
+    The matter's kind is then unfolded. It stands alone on the first vote whose subject has the matter's title.
+    """
+    waiting = [each for each in matters_at(meeting) if each.is_waiting and proposal.decision_key == RESOLUTION]
+    subject = comparable_name(proposal.subject or proposal.details)  # a card without that field shows it as a detail
+    keys = {each.step.entry for each in waiting if each.needs_vote and comparable_name(each.matter.title) in subject}
+    if not any(kind.key in keys for kind in proposal.kinds):
+        keys = {each.step.entry for each in waiting} | {kind.key for kind in proposal.kinds if kind.is_usual}
+    return [kind._replace(is_usual=kind.key in keys) for kind in proposal.kinds]
 
 
 @built_once

@@ -4,11 +4,12 @@ from dataclasses import replace
 from datetime import datetime
 
 from xiqiao.audit.record import audit_log
+from xiqiao.calendar.models import Whose
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.meetings.attendance.rolls import expected_by_roll
+from xiqiao.meetings.attendance.rolls import expected_by_roll, invited_circle
 from xiqiao.meetings.models import Meeting, MeetingState, MeetingVersion, Source, refuse_settled
 from xiqiao.meetings.queries import load_meeting
 from xiqiao.meetings.records.corrections import refuse_other_readers, write_facts
@@ -39,14 +40,14 @@ def new_external_record(outline: Outline, source: Source, *, by: Person, at: dat
 
 
 def record_brief(outline: Outline, *, is_another: bool, by: Person, at: datetime) -> Meeting:
-    """Store a 简录, final at once. An empty 应到 is counted from the roll. Raises RuleBroken."""
+    """Store a 简录, final at once. An empty 应到 is counted from the roll, if that tells it. Raises RuleBroken."""
     if len(outline.units) > 1:
         raise RuleBroken("一次只登记一个党小组的会。", "group")
     (unit,) = outline.units
     if outline.expected is None:
         outline = replace(outline, expected=expected_by_roll(unit, outline.kinds, outline.day) or None)
     refuse_outline(outline, at)
-    if outline.expected is None:
+    if outline.expected is None and invited_circle(outline.kinds) is not Whose.ANYBODY:
         raise RuleBroken("请填写应到人数。", "expected")
     if unit.form is UnitForm.OFFICE:
         raise RuleBroken("工作机构不开组织生活会议，请选党组织。")
@@ -61,7 +62,7 @@ def record_brief(outline: Outline, *, is_another: bool, by: Person, at: datetime
         about=meeting.reference,
         unit_path=unit.path,
         on=day(outline.day),
-        expected=outline.expected,
+        expected=outline.expected or "未填",
         present=outline.present,
         kept_at=outline.kept_at,
     )

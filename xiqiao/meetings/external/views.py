@@ -49,7 +49,7 @@ class BriefForm(Form):
     kinds = kinds_field("一次会同时是几类的，都勾上")
     is_for_last_year = BooleanField("是上一年度的组织生活会、民主评议")
     group = party_group_field()
-    expected = IntegerField("应到人数", [Optional(), PEOPLE_RANGE], description="不填的，按当天的名册")
+    expected = IntegerField("应到人数", [Optional(), PEOPLE_RANGE], description="三会一课等不填的，按当天的名册")
     present = IntegerField("实到人数", [not_blank("请填写实到人数。"), PEOPLE_RANGE])
     kept_at = text_field("材料存放处", 100, "请写明纸质记录在哪里。", hint="例如：支部档案柜2026年会议记录本第12页")
     title = text_field("名称或主题", 60, hint="主题党日写主题；不填就用类别作名称")
@@ -165,7 +165,9 @@ def edit(meeting_id: int) -> Response:
     form = RecordCorrectionForm(obj=stored_values)
     form.drop("group")
     if meeting.source is Source.BRIEF:
-        form.needs(expected="请填写应到人数。", present="请填写实到人数。", kept_at="请写明纸质记录在哪里。")
+        form.needs(present="请填写实到人数。", kept_at="请写明纸质记录在哪里。")
+        if not meeting.sitting.is_for_some:
+            form.needs(expected="请填写应到人数。")
     if form.validate_and_run(
         lambda: correct_external_record(
             meeting,
