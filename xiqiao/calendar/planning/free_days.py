@@ -190,6 +190,7 @@ def _events_with_invitees(viewer: Viewer, paths: tuple[str, ...]) -> Rows:
     events = events.join(by_event, by_event.c.event_id == Event.id).where(
         Event.audience == Audience.INVITED,
         Event.state.in_(PUBLISHED_STATES),
+        ~Event.is_without_day(),
         Event.day <= bindparam("until"),
         Event.last_day >= bindparam("since"),
         Event.id.is_distinct_from(bindparam("except_id")),

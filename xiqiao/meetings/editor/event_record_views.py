@@ -1,6 +1,6 @@
-"""Buttons on the page of an event that link it to its record, or undo that."""
+"""Buttons that link an event to its record, or undo that."""
 
-from flask import Blueprint, Response
+from flask import Blueprint, Response, request
 from flask_login import current_user
 
 from xiqiao.core.clock import now
@@ -8,6 +8,7 @@ from xiqiao.core.pages import flash_message, redirect_to
 from xiqiao.meetings.editor.event_records import (
     doubtful_record,
     link_event,
+    open_days_to_choose,
     readable_record,
     records_to_choose,
     unlink_event,
@@ -18,6 +19,7 @@ bp = Blueprint("event_record", __name__, url_prefix="/meetings")
 bp.add_app_template_global(readable_record)
 bp.add_app_template_global(records_to_choose)
 bp.add_app_template_global(doubtful_record)
+bp.add_app_template_global(open_days_to_choose)
 
 
 @bp.post("/<int:meeting_id>/event/<int:event_id>")
@@ -27,6 +29,8 @@ def choose_event(meeting_id: int, event_id: int) -> Response:
     event = recorded_event(event_id)
     link_event(meeting, event, by=current_user, at=now())
     flash_message("已记下：这次活动的记录就是这一份。")
+    if then := request.form.get("then"):
+        return redirect_to("minutes.edit" if then == "editor" else "meeting.show", meeting_id=meeting.id)
     return redirect_to("event.show", event_id=event.id)
 
 
