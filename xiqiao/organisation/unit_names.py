@@ -61,6 +61,8 @@ class FoundUnits:
     question: str = ""
     #: The village or parent and the unit's own name, if the word joins them.
     parts: tuple[str, str] | None = None
+    #: Whether the word is a former name of the `similar` units.
+    is_former_name: bool = False
 
     @property
     def unit(self) -> Unit | None:
