@@ -96,12 +96,8 @@ def _settled(reading: Reading, column: PastedColumn) -> Reading | None:
         return None
     if not (line.is_by_office and isinstance(reading, ColumnTarget)):
         return reading
-    if column.has_fractions:
+    middle = median(number for figure in column.figures if (number := number_in(figure)) is not None)
+    if column.has_fractions or middle < line.most / 2:  # they may be deductions, which only a title or a note says
         return None
-    return ColumnTarget(line, is_percent=reading.is_percent or _looks_like_percent(column, line))
-
-
-def _looks_like_percent(column: PastedColumn, indicator: Indicator) -> bool:
-    numbers = [number for figure in column.figures if (number := number_in(figure)) is not None]
     has_sign = any(figure.endswith("%") for figure in column.figures)
-    return has_sign or median(numbers) > indicator.most
+    return ColumnTarget(line, is_percent=reading.is_percent or has_sign or middle > line.most)
