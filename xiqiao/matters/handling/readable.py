@@ -35,6 +35,13 @@ class ReadableTexts:
     def step_text(self, step: Step) -> str:
         return "" if step.is_of_reporter and not self.may_read_reporter else self.text(step.text)
 
+    def remark_label(self, step: Step) -> str:
+        """Return the label of the step's remark. An import keeps a project's rating there, as it was written."""
+        if step.entry == EVALUATION:
+            is_rating = step.satisfaction is None or step.remark == step.satisfaction.label
+            return "群众评价" if is_rating else "怎么听取的"
+        return "收到的意见" if step.entry == NOTICE else "不同意见"
+
     def gist(self, step: Step) -> str:
         """Return the outcome of a step in one line, for the timeline."""
         if step.entry == NOTICE and step.since and not step.is_skipped:
