@@ -28,7 +28,7 @@ from xiqiao.appraisal.shared_marks.system_figures import (
     figures_fingerprint,
     outdated_figures,
 )
-from xiqiao.appraisal.sign_offs.actions import step_blockers, step_to_sign, waiting_sign_off
+from xiqiao.appraisal.sign_offs.actions import form_seal, step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.sign_offs.blockers import Blocker
 from xiqiao.appraisal.sign_offs.signed_lists import changes_since_signing, has_outdated_signature
 from xiqiao.appraisal.stations.queries import places_to_enter
@@ -180,12 +180,14 @@ def _signed_text(round_: Round) -> str:
 
 def _confirmation_step(round_: Round, stage_to_sign: Stage, sign_off: SignOff) -> DueStep:
     """Return the next step after the first signature, with the button for the person who may confirm it."""
+    if reasons := step_blockers(round_, today()):  # they arose after the first signature
+        return _blocked_step(round_, reasons)
     text = f"{sign_off.prepared_by_name}已按{sign_off.minute}提交，等复核人或{town_wording('镇领导')}核对"
     if not may("confirm_results", round_) or sign_off.prepared_by_id == require_user().id:
         return DueStep(text)
     label = f"核对无误，进入“{stage_to_sign.label}”"
-    button = act_on(round_, label, endpoint="signed_list.confirm", sign_off=sign_off.id, version=round_.version)
-    return DueStep(text, [button])
+    values = {"sign_off": sign_off.id, "version": round_.version, "seal": form_seal(round_)}
+    return DueStep(text, [act_on(round_, label, endpoint="signed_list.confirm", **values)])
 
 
 def _signing_step(round_: Round, results: ResultSet | None) -> DueStep:

@@ -13,7 +13,6 @@ from xiqiao.appraisal.results.models import Result
 from xiqiao.appraisal.results.scoring import reaches
 from xiqiao.appraisal.rounds.rules import STARS, RoundRules, Star
 from xiqiao.appraisal.rounds.stages import REVIEWING
-from xiqiao.appraisal.stars.queries import lowered_during
 
 
 @dataclass(frozen=True)
@@ -36,13 +35,6 @@ def quota_warnings(round_: Round, lines: Sequence[ResultLine]) -> list[QuotaWarn
     warnings = [*_cap_warnings(round_.rules, lines), *_level_warnings(round_.rules, lines, by_hand)]
     # A difference that no decision explains comes from the rules, as under 并列的都入围.
     return [warning for warning in warnings if warning.lines]
-
-
-def lowered_warnings(round_: Round, lines: Sequence[ResultLine]) -> Iterator[QuotaWarning]:
-    """Name the stations whose old star was lowered meanwhile, since this round would undo that."""
-    stars = lowered_during(round_) if round_.stage in REVIEWING and round_.signed_on is None else {}
-    if raised := [line for line in lines if line.star > stars.get(line.result.station.place_id, line.star)]:
-        yield QuotaWarning("这一轮开始以后，有站点登记了降级或摘牌。这一轮生效以后，那次登记就不再算。", raised)
 
 
 def _cap_warnings(rules: RoundRules, lines: Sequence[ResultLine]) -> Iterator[QuotaWarning]:
