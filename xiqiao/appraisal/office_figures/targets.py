@@ -11,7 +11,7 @@ from xiqiao.appraisal.office_figures.collected import further_answers
 from xiqiao.appraisal.office_figures.figures import number_in, points_in
 from xiqiao.appraisal.office_figures.pasting import PastedColumn
 from xiqiao.appraisal.office_figures.readings import ColumnTarget, Reading, readings_of
-from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS
+from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS, IndicatorKind
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.rubrics.parts import bare_heading
 from xiqiao.core.text.characters import plain_signs
@@ -94,10 +94,19 @@ def _settled(reading: Reading, column: PastedColumn) -> Reading | None:
     line = reading.indicator
     if line.is_collected and len(readings_of(line)) == 1:  # a survey has further columns, and 是 may name a fault
         return None
+    middle = median(number for figure in column.figures if (number := number_in(figure)) is not None)
+    if _takes_points(reading) and middle < line.most / 2:  # they may be deductions, which only a title or a note says
+        return None
     if not (line.is_by_office and isinstance(reading, ColumnTarget)):
         return reading
-    middle = median(number for figure in column.figures if (number := number_in(figure)) is not None)
-    if column.has_fractions or middle < line.most / 2:  # they may be deductions, which only a title or a note says
+    if column.has_fractions:
         return None
     has_sign = any(figure.endswith("%") for figure in column.figures)
     return ColumnTarget(line, is_percent=reading.is_percent or has_sign or middle > line.most)
+
+
+def _takes_points(reading: Reading) -> bool:
+    """Return whether the figures count as 得分, rather than as deductions, counts, 加分 or 减分."""
+    if isinstance(reading, ColumnTarget):
+        return reading.indicator.is_by_office or reading.indicator.kind is IndicatorKind.MANUAL
+    return not reading.is_deduction
