@@ -112,6 +112,8 @@ def test_change_that_agrees_with_the_list_is_not_named(context):
     EVENTS["降级"]()
     assert warnings() == []
     sign()
+    register(ChangeKind.CORRECTION, 4)
+    decide_star(loaded_station(STATION), 4, reason="已经更正", minute=MINUTE, **office())
     assert warnings() == []
 
 
@@ -149,13 +151,16 @@ def test_signed_list_does_not_name_the_changes_that_it_has_undone(context):
     assert warnings() == []
 
 
-def test_signers_are_told_that_a_later_round_has_replaced_a_star(in_db, lin):
-    in_db(lambda: round_after("short", "closed", "signed"))
+def test_replaced_star_can_still_follow_its_change_and_is_named_as_replaced(in_db, lin):
+    in_db(lambda: round_after("short", "closed"))
+    in_db(EVENTS["降级"])
+    in_db(sign)
+    lin.fill_in("/rounds/1/review/stars/1", star=2, reason="已经降级", minute=MINUTE)
     lin.fill_in("/rounds/1", "/rounds/1/signing", minute=MINUTE)
     with in_db:
         confirm_sign_off(loaded(1), last_sign_off(loaded(1), Stage.NOTICE).id, **office("wu"))
         move_on(1)
-    assert "“现有星级”以那一轮为准。请核对评审会定的星级： 东一服务站 （五星）。" in lin.open("/rounds/1").words
+    assert "“现有星级”以那一轮为准。请核对评审会定的星级： 东一服务站 （二星）。" in lin.open("/rounds/1").words
 
 
 @pytest.mark.both_engines
