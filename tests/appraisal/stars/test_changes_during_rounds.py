@@ -204,16 +204,16 @@ def test_page_that_did_not_name_a_change_does_not_confirm(in_db, visitor):
     assert in_db(lambda: loaded(2).stage) is Stage.NOTICE
 
 
-def test_both_signers_see_a_change_that_stops_a_prepared_step(in_db, lin, visitor):
+def test_both_signers_see_a_change_that_stops_a_prepared_step(in_db, visitor):
     in_db(lambda: round_after("short", "closed", "signed"))
     in_db(prepare)
     in_db(EVENTS["降级"])
-    for page in (lin.open(ROUND), visitor("wu").open(ROUND)):
+    for page in (visitor("lin").open(ROUND), visitor("wu").open(ROUND)):
         assert ("用“修改星级”改为二星" in page, CONFIRMATION in page) == (True, False)
 
 
-def test_town_list_says_that_a_signed_list_is_in_its_notice_only_to_its_readers(in_db, lin, visitor):
+def test_town_list_says_that_a_signed_list_is_in_its_notice_only_to_its_readers(in_db, visitor):
     in_db(lambda: round_after("short", "closed", "signed", "notice"))
-    rows = lin.open("/stars/list").words
+    rows = visitor("lin").open("/stars/list").words
     assert (rows.count("补评，公示中"), rows.count("内部评定，没有公示")) == (1, 2)
     assert ["公示中" in visitor(login).open("/stars/list") for login in ("feng", "jie")] == [True, False]
