@@ -2,12 +2,12 @@
 
 from sqlalchemy import select
 
-from xiqiao.calendar.models import Answer, Kind, Whose
+from xiqiao.calendar.models import LIFE_MEETING, Answer, Kind, Whose
 from xiqiao.calendar.replies.arrivals import arrivals_at
 from xiqiao.core.db import db
 from xiqiao.meetings.attendance.event_links import listed_events
 from xiqiao.meetings.attendance.models import AbsenceReason, Attendance, Presence
-from xiqiao.meetings.attendance.rolls import event_list, invited_circle, valid_replies
+from xiqiao.meetings.attendance.rolls import circle_of, event_list, valid_replies
 from xiqiao.meetings.models import Meeting, MeetingState, Sitting
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Fact
@@ -45,7 +45,10 @@ def _coming_ids(meeting: Meeting) -> list[int]:
 
 def _last_meeting_id(meeting: Meeting) -> int | None:
     """Return the unit's last record whose attendance is complete, and to which these people were invited too."""
-    circles = {Whose.MEMBERS, invited_circle(meeting.sitting.kinds)}
+    circles = {Whose.MEMBERS, circle_of(meeting)}
+    # Beside a 支委会, a 组织生活会 does not invite all members.
+    is_for_them = Sitting.kinds.any(Kind.whose.in_(circles) & (Kind.key != LIFE_MEETING))
+    is_of_committee = Sitting.kinds.any(Kind.whose == Whose.COMMITTEE)
     records = select(Meeting.id).join(Meeting.sitting)
     records = records.where(
         Meeting.unit_id == meeting.unit_id,
@@ -53,6 +56,7 @@ def _last_meeting_id(meeting: Meeting) -> int | None:
         Meeting.day <= meeting.day,
         Meeting.state != MeetingState.VOID,
         Sitting.kinds.any(Kind.whose.in_(circles)),
+        is_for_them | ~is_of_committee,
         Meeting.attendance.any(Attendance.presence == Presence.PRESENT),
         ~Meeting.attendance.any(Attendance.is_expected & Attendance.presence.is_(None)),
     )

@@ -15,7 +15,7 @@ from xiqiao.calendar.models import Whose
 from xiqiao.core.authority import Person, may
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.attendance.models import Attendance, Presence, counts
-from xiqiao.meetings.attendance.rolls import invited_circle
+from xiqiao.meetings.attendance.rolls import circle_of
 from xiqiao.meetings.models import Meeting, refuse_settled
 from xiqiao.meetings.records.roll_refresh import refresh_roll
 from xiqiao.meetings.votes.actions import recount_vote
@@ -57,7 +57,7 @@ def left_out_question(meeting: Meeting) -> LeftOutQuestion | None:
     is_election = any(kind.key == "committee_election" for kind in kinds)
     if not (is_election or any(vote.decision_key == ELECTION for vote in meeting.votes)):
         return None
-    if invited_circle(kinds) is not Whose.MEMBERS:
+    if circle_of(meeting) is not Whose.MEMBERS:
         return None
     lines = [
         line
@@ -130,7 +130,7 @@ def state_left_out(meeting: Meeting, member_id: int, *, is_left_out: bool, by: P
     """
     refuse_settled(meeting)
     line = next((line for line in meeting.attendance if line.member_id == member_id), None)
-    if line is None or invited_circle(meeting.sitting.kinds) is not Whose.MEMBERS:
+    if line is None or circle_of(meeting) is not Whose.MEMBERS:
         raise RuleBroken("这个人不在这次党员大会的名册上，请刷新页面。")
     if is_left_out and not ground_awaiting_approval(facts_of(member_id), meeting.day):
         raise RuleBroken(f"请先在{line.name}的党员页面登记“不计入应到会人数”，写明开会当天或以前上级党组织同意的日期。")
