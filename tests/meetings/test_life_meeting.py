@@ -24,7 +24,7 @@ from xiqiao.meetings.attendance.models import AbsenceReason, Presence
 from xiqiao.meetings.attendance.rolls import call_roll, circle_of
 from xiqiao.meetings.attendance.usual_absences import absent_as_last_time
 from xiqiao.meetings.duties.queries import board_of, findings_of
-from xiqiao.meetings.models import Task
+from xiqiao.meetings.models import MeetingState, Task
 from xiqiao.meetings.queries import TASK_ORIGIN
 from xiqiao.meetings.records.agenda import may_be_listed
 from xiqiao.meetings.records.corrections import change_facts
@@ -91,6 +91,12 @@ def states(short):
         boards = [board_of([path], WHOLE) for path in (unit(short).path, "/")]
     db.session.rollback()
     return {duty.state(ago(0)).label for board in boards for duty in board.duties if duty.key == key}
+
+
+def said_of(meeting_id):
+    """Map the kinds that the record's page names to the reason why they do not count."""
+    findings = findings_of(loaded(meeting_id))
+    return {name: finding.why_not or "计入" for name, finding in findings if not finding.is_unneeded}
 
 
 def with_groups(short, names):
@@ -225,17 +231,17 @@ def test_duty_follows_the_records_of_all_groups_on_both_boards(context):
     assert states("东一") == {"待办"}
     confirm(second)
     assert states("东一") == {"已完成"}
-    reasons = [finding.why_not for _, finding in findings_of(loaded(second.id)) if not finding.is_unneeded]
-    assert [("合起来算" in reason, "由党支部承担" in reason) for reason in reasons if reason] == [
-        (False, True),
-        (True, False),
-    ]
+    assert said_of(first.id) == {"党小组会": "计入", "组织生活会": "计入"}
+    assert "由党支部承担" in said_of(second.id)["主题党日"]
     reopen(loaded(first.id), "更正")
     assert states("东一") == {"更正中"}
     confirm(loaded(first.id))
     assert states("东一") == {"已完成"}
     void(loaded(first.id), "记错了")
     assert states("东一") == {"待办"}
+    assert "合起来算支部开过一次" in said_of(second.id)["组织生活会"]
+    finalised(kinds=(LIFE,))
+    assert "组织生活会" not in said_of(second.id), "the branch has held its own"
 
 
 def test_duty_needs_every_group_of_several_in_the_same_year(context):
@@ -251,6 +257,10 @@ def test_duty_needs_every_group_of_several_in_the_same_year(context):
     assert states("西一") == {"待办"}
     loaded(late.id).sitting.year = YEAR
     assert states("西一") == {"已完成"}
+    draft = final("甲", NOVEMBER, GROUP, LIFE, state=MeetingState.DRAFT)
+    of_next_year = final("乙", date(YEAR + 1, 5, 5), GROUP, LIFE)
+    for meeting in (draft, of_next_year, final("第一小组", NOVEMBER, GROUP, LIFE)):
+        assert said_of(meeting.id)["组织生活会"] != "计入"
 
 
 def test_groups_that_a_merger_brings_do_not_meet_the_duty_of_the_successor(context):
