@@ -12,7 +12,7 @@ from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import committed, kinds_of, loaded, outlined, started, task_given
 from tests.meetings.ready import finalised, made_ready
 from tests.meetings.votes.helpers import line_of, mark
-from tests.members.people import appoint
+from tests.members.people import appoint, enrol
 from tests.support.actions import confirm, give_task, reopen, start_record, void
 from tests.support.cast import account, member, one, unit
 from tests.support.days import ago
@@ -115,6 +115,9 @@ def test_only_a_committee_narrows_roll_and_audience(context):
     assert "没有登记支委会" in roll_hints(started("西一", kinds=BOTH))
     post = appoint(member("冼婉仪"), PostKind.DEPUTY_SECRETARY, short="西一")
     assert circles("西一") == (3, Whose.MEMBERS), "书记 and 副书记"
+    third = appoint(enrol("陈老"), PostKind.DEPUTY_SECRETARY, short="西一")
+    assert circles("西一") == (3, Whose.COMMITTEE), "three seats"
+    db.session.delete(third)
     post.kind = PostKind.ORGANISATION_OFFICER
     assert circles("西一") == (2, Whose.COMMITTEE), "a committee with a vacancy"
     appoint(member("苏雪梅"), PostKind.ORGANISATION_OFFICER, short="东二")
