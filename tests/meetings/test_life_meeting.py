@@ -209,6 +209,7 @@ def test_event_for_all_members_stays_so_until_its_kinds_change(context):
     assert (len(meeting.attendance), "再勾上“支部党员大会”" in roll_hints(meeting)) == (size(COMMITTEE), True)
     event = published(kinds=(LIFE,))
     edit(event, kinds=kinds_of(*BOTH))
+    edit(event, place_words="会议室")
     assert event.whose is Whose.COMMITTEE
     edit(event, audience_units=[unit("西一")])
     assert event.whose is Whose.MEMBERS, "it has no committee"
