@@ -17,6 +17,8 @@ from xiqiao.operations.settings import JOBS_LISTED, MESSAGES_LISTED
 
 #: Subject of the `NightFault` that names the records with lost attachments. It is for the office, and holds no paths.
 LOST_ATTACHMENTS = "附件丢失"
+#: Subject of the `NightFault` that tells of a recent restore. No night can mend it, and it holds no paths.
+RESTORED = "恢复备份"
 
 
 def latest_jobs() -> Sequence[Job]:
@@ -63,8 +65,8 @@ class NightFault(Model):
 
 
 def night_faults() -> Sequence[NightFault]:
-    """Return the faults for the administrators, who get only one alarm for a lost attachment."""
-    faults = select(NightFault).where(NightFault.subject != LOST_ATTACHMENTS)
+    """Return the faults that the administrators can mend. They get only one alarm for a lost attachment."""
+    faults = select(NightFault).where(NightFault.subject.not_in((LOST_ATTACHMENTS, RESTORED)))
     return db.session.scalars(faults.order_by(NightFault.id)).all()
 
 

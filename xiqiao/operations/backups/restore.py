@@ -66,10 +66,13 @@ def record_drill(backup: Backup) -> None:
     _record_outcome(lambda: audit_log("backup.drilled", by=None, name=backup.name))
 
 
-def _record_outcome(write_entry: Callable[[], None]) -> None:
-    """Write a log entry and commit, if the database can take it. The act itself has succeeded in any case."""
+def _record_outcome(write_entry: Callable[[], None], *, even_if_older: bool = False) -> None:
+    """Write a log entry and commit, if the database can take it. The act itself has succeeded in any case.
+
+    A database that awaits its upgrade gets the entry only with `even_if_older`. The log's columns have never changed.
+    """
     try:
-        if why_not_served() is None:  # an older database must be upgraded first
+        if even_if_older or why_not_served() is None:
             write_entry()
             db.session.commit()
     except FAULTS:
@@ -104,7 +107,8 @@ def restore(backup: Backup, report: Callable[[str], None] = lambda sentence: Non
         refuse_without_room(settings().instance, octets, "恢复", advice if is_on_our_disk(backup.folder) else "")
         restore_files(files)  # before the rows that need them
         former_database = replace_database(backup.folder, copy)
-    _record_outcome(lambda: audit_log("backup.restored", by=None, name=backup.name))
+    # The desks learn of the restore from this entry.
+    _record_outcome(lambda: audit_log("backup.restored", by=None, name=backup.name), even_if_older=True)
     for sentence in sentences:
         report(sentence)
     return former_database
