@@ -55,14 +55,22 @@ def matters_at(meeting: Meeting) -> list[MatterAtMeeting]:
 def kinds_to_offer(meeting: Meeting, proposal: Proposal) -> list[VoteKind]:
     """Return the kinds on the card of a vote. What was read as a 决议 may be the vote that a matter waits for.
 
-    The matter's kind is then unfolded. It stands alone on the first vote whose subject has the matter's title.
+    The matter's kind is then unfolded. It stands alone if the vote's subject is the matter's title, until the meeting
+    has such a vote.
     """
-    waiting = [each for each in matters_at(meeting) if each.is_waiting and proposal.decision_key == RESOLUTION]
-    subject = comparable_name(proposal.subject or proposal.details)  # a card without that field shows it as a detail
-    keys = {each.step.entry for each in waiting if each.needs_vote and comparable_name(each.matter.title) in subject}
+    if proposal.decision_key != RESOLUTION:
+        return list(proposal.kinds)
+    waiting = [at_meeting for at_meeting in matters_at(meeting) if at_meeting.is_waiting]
+    keys = {each.step.entry for each in waiting if each.needs_vote and _has_subject(proposal, each.matter.title)}
     if not any(kind.key in keys for kind in proposal.kinds):
         keys = {each.step.entry for each in waiting} | {kind.key for kind in proposal.kinds if kind.is_usual}
     return [kind._replace(is_usual=kind.key in keys) for kind in proposal.kinds]
+
+
+def _has_subject(proposal: Proposal, title: str) -> bool:
+    if proposal.subject is None:  # a card without that field shows the subject as its first detail
+        return f"{proposal.details}，".startswith(f"{title}，")
+    return comparable_name(proposal.subject) == comparable_name(title)
 
 
 @built_once
