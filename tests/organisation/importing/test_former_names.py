@@ -7,6 +7,7 @@ from tests.imports.staged import answered_page, confirmed_page, uploaded
 from tests.organisation.helpers import BASIS, branch, change
 from tests.support.cast import one, unit
 from tests.support.days import ago
+from xiqiao.organisation.models import UnitKind
 from xiqiao.resources.models import Place
 
 NEW_NAME = "中共西樵镇樵西村榕园支部委员会"
@@ -46,3 +47,14 @@ def test_list_of_units_warns_of_a_former_name_and_of_a_changed_one(lin, renamed)
     assert "以前叫" not in preview("榕园 樵东村榕园党支部 樵东村")
     assert "往年的手册" in preview("榕园 中共西樵镇樵西社区榕园支部委员会 樵西村")
     assert "往年的手册" not in preview(f"榕园 {NEW_NAME} 樵西村")
+
+
+@pytest.mark.parametrize(
+    ("header", "value", "is_warned"),
+    [("组织形式", "党总支", True), ("功能型", "是", True), ("对外电话", "86880009", False)],
+)
+def test_list_of_units_warns_of_a_change_that_reaches_into_past_years(lin, in_db, header, value, is_warned):
+    in_db(lambda: branch("大涡", "樵园社区", UnitKind.RESIDENTIAL_BRANCH))
+    page = lin.open(uploaded(lin, book(f"简称 上级 {header}|大涡 樵园社区 {value}"), "units"))
+    assert ("1 个请核对" if is_warned else "1 个有变") in page.words
+    assert ("往年的手册" in page, "都读好了" in page) == (is_warned, not is_warned)
