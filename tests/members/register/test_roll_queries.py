@@ -1,7 +1,9 @@
 """The figures of a roll by the units below are those of the rolls themselves."""
 
+import pytest
+
 from tests.members.people import enrol, enter
-from tests.organisation.helpers import move
+from tests.organisation.helpers import BASIS, change, move
 from tests.support.cast import unit
 from tests.support.days import ago
 from xiqiao.core.clock import today
@@ -13,6 +15,12 @@ from xiqiao.members.rolls import totals
 
 def counts(place, on):
     return {state.unit_id: figures for state, figures in counts_below(place, on, roll(place, on))}
+
+
+@pytest.mark.both_engines
+def test_roll_counts_are_in_the_order_of_the_units_however_their_states_are_stored(context):
+    change(unit("东一"), short_name="榕园", since=ago(5), basis=BASIS)
+    assert [*counts(unit("樵东村"), today())] == [unit("榕园").id, unit("东二").id]
 
 
 def test_roll_counts_use_the_unit_tree_of_the_given_day(context):
