@@ -25,6 +25,7 @@ def test_former_name_proposes_its_unit_and_founds_none(lin, in_db, renamed, rows
     path = uploaded(lin, book(rows), "places")
     page = lin.open(path)
     assert f'<option value="{NEW_NAME}">' in page.html
+    assert f"是不是{NEW_NAME}？" in page.words
     assert "要一起设立吗" not in page
     answered_page(lin, path, unit_0=NEW_NAME)
     confirmed_page(lin, path)
@@ -58,3 +59,9 @@ def test_list_of_units_warns_of_a_change_that_reaches_into_past_years(lin, in_db
     page = lin.open(uploaded(lin, book(f"简称 上级 {header}|大涡 樵园社区 {value}"), "units"))
     assert ("1 个请核对" if is_warned else "1 个有变") in page.words
     assert ("往年的手册" in page, "都读好了" in page) == (is_warned, not is_warned)
+
+
+def test_former_name_of_a_unit_in_another_village_is_not_proposed(lin, renamed):
+    page = lin.open(uploaded(lin, book("樵东村党群服务站点名单|站点名称 所属单位|河畔党群服务站 大涡党支部"), "places"))
+    assert "要一起设立吗" in page
+    assert f"是不是{NEW_NAME}" not in page

@@ -148,9 +148,13 @@ def _readable_by(column: Column) -> Callable[[Form, StringField], None]:
 
 
 def _unit_field(unclear_name: str, similar_units: Sequence[str]) -> Any:
-    """Make a field that asks which unit a name means. A single similar unit is the default if it contains the name."""
+    """Make a field that asks which unit a name means.
+
+    A single similar unit is the default if it contains the name. Otherwise the hint names it, as after a renaming.
+    """
     default = likely_unit(unclear_name, similar_units)
-    return StringField(f"“{unclear_name}”是哪个单位", [ANSWER_LENGTH], default=default)
+    hint = f"是不是{similar_units[0]}？" if len(similar_units) == 1 and not default else ""
+    return StringField(f"“{unclear_name}”是哪个单位", [ANSWER_LENGTH], description=hint, default=default)
 
 
 def _question_field(question: str, answers: Sequence[str], importer: Importer) -> Any:
