@@ -7,7 +7,10 @@ from tests.imports.staged import answered_page, confirmed_page, uploaded
 from tests.organisation.helpers import BASIS, branch, change
 from tests.support.cast import one, unit
 from tests.support.days import ago
+from xiqiao.core.db import db
+from xiqiao.organisation.importing.listed_units import ListedUnits
 from xiqiao.organisation.models import UnitKind
+from xiqiao.organisation.queries import all_units
 from xiqiao.resources.models import Place
 
 NEW_NAME = "中共西樵镇樵西村榕园支部委员会"
@@ -45,7 +48,7 @@ def test_list_of_units_warns_of_a_former_name_and_of_a_changed_one(lin, renamed)
         return lin.open(uploaded(lin, book(f"简称 全称 上级|{row}"), "units"))
 
     assert f"{NEW_NAME}以前叫这个名字" in preview("大涡 大涡党支部 樵西村")
-    assert "以前叫" not in preview("榕园 樵东村榕园党支部 樵东村")
+    assert "以前叫" not in preview("大涡 大涡党支部 樵东村")
     assert "往年的手册" in preview("榕园 中共西樵镇樵西社区榕园支部委员会 樵西村")
     assert "往年的手册" not in preview(f"榕园 {NEW_NAME} 樵西村")
 
@@ -65,3 +68,9 @@ def test_former_name_of_a_unit_in_another_village_is_not_proposed(lin, renamed):
     page = lin.open(uploaded(lin, book("樵东村党群服务站点名单|站点名称 所属单位|河畔党群服务站 大涡党支部"), "places"))
     assert "要一起设立吗" in page
     assert f"是不是{NEW_NAME}" not in page
+
+
+def test_present_name_is_no_former_name(in_db, renamed):
+    with in_db:
+        units = ListedUnits(db.session.scalars(all_units())).with_former_names()
+        assert (units.find_renamed("大涡"), units.find_renamed("西一")) == ((unit("榕园"),), ())
