@@ -153,6 +153,15 @@ def published(*args, **more):
     return loaded(key)
 
 
+def open_day(unit, since, until, **more):
+    """Publish an event that takes place on some day of this period (日子待定)."""
+    event = published(unit, since, **whole_days((until - since).days + 1), **more)
+    event.is_provisional = True
+    key = event.id
+    db.session.commit()
+    return loaded(key)
+
+
 def edit(event, reason="", by=None, **values):
     edit_event(event, replace(plan_of(event), **values), reason=reason, drawn_from=event.version, by=by)
 

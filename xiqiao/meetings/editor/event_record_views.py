@@ -6,25 +6,27 @@ from flask_login import current_user
 from xiqiao.core.clock import now
 from xiqiao.core.pages import flash_message, redirect_to
 from xiqiao.meetings.editor.event_records import (
-    doubtful_record,
+    lacks_record,
     link_event,
-    open_days_to_choose,
     readable_record,
     records_to_choose,
+    records_to_unlink,
     unlink_event,
 )
+from xiqiao.meetings.editor.open_day_offers import open_days_to_choose
 from xiqiao.meetings.queries import kept_meeting, recorded_event
 
 bp = Blueprint("event_record", __name__, url_prefix="/meetings")
 bp.add_app_template_global(readable_record)
 bp.add_app_template_global(records_to_choose)
-bp.add_app_template_global(doubtful_record)
+bp.add_app_template_global(records_to_unlink)
+bp.add_app_template_global(lacks_record)
 bp.add_app_template_global(open_days_to_choose)
 
 
 @bp.post("/<int:meeting_id>/event/<int:event_id>")
 def choose_event(meeting_id: int, event_id: int) -> Response:
-    """Link the record to this event."""
+    """Link the record to this event. The field `then` names the page of the record to return to, if any."""
     meeting = kept_meeting(meeting_id)
     event = recorded_event(event_id)
     link_event(meeting, event, by=current_user, at=now())
