@@ -4,10 +4,10 @@ from datetime import date
 
 from sqlalchemy import update
 
-from tests.calendar.helpers import act_begun, drawn_up, loaded, published, whole_days
+from tests.calendar.helpers import act_begun, drawn_up, loaded, open_day, published, whole_days
 from tests.calendar.notice_texts import enter_notice
 from tests.support.actions import plan_event
-from tests.support.cast import one
+from tests.support.cast import one, unit
 from tests.support.days import soon
 from xiqiao.calendar import desk
 from xiqiao.calendar.bulk.models import ActEvent, ActEventState
@@ -25,6 +25,14 @@ def test_branch_desk_lists_events_needing_a_time_and_place_by_urgency(todo):
         ("2 项活动待支部定时间地点", "第4天、第3天", f"/calendar/events/{urgent.id}", soon(8))
     ]
     assert todo("liang", "时间地点") == todo("zhou", "时间地点") == []
+
+
+def test_invitation_to_an_open_day_is_due_at_the_end_of_its_period(todo):
+    joint = {"co_holders": [unit("东二")], "audience": ("东一", "东二")}
+    open_day("东一", soon(-19), soon(30), title="本季", **joint)
+    assert [(title, due) for title, *_, due in todo("liang", "一起办")] == [("是否一起办：本季", soon(30))]
+    published("东一", soon(5), title="下周", **joint)
+    assert [(detail, due) for _, detail, _, due in todo("liang", "待答复")] == [("下周、本季", soon(5))]
 
 
 def test_desk_asks_for_a_lecturer_if_a_bulk_move_removed_the_previous_one(todo):
