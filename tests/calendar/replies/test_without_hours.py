@@ -5,16 +5,19 @@ from datetime import timedelta
 import pytest
 
 from tests.calendar.answers import activity, answer, enter, leave, states
-from tests.calendar.helpers import at, hush, published, put_off, whole_days
+from tests.calendar.helpers import at, hush, loaded, open_day, published, put_off, whole_days
 from tests.meetings.ready import leaves
 from tests.support.actions import move_event
-from tests.support.cast import person
+from tests.support.cast import member, person
 from tests.support.days import soon, stop_clock
 from xiqiao.calendar.announcements.texts import event_text
+from xiqiao.calendar.models import Audience
 from xiqiao.calendar.reminders.queries import notices_for
+from xiqiao.calendar.replies.own_replies import own_reply
 from xiqiao.calendar.replies.sign_ups import withdraw_departed
 from xiqiao.calendar.viewers import viewer_of
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.clock import now
+from xiqiao.core.exceptions import RuleBroken, refusal_of
 from xiqiao.members.facts import FactKind
 
 DAY = soon(10)
@@ -32,6 +35,28 @@ def test_sign_ups_and_the_waiting_list_stay_open_until_the_event_begins():
     for act, name in ((enter, "罗耀祥"), (leave, "李丽华")):
         with pytest.raises(RuleBroken, match="活动已经开始"):
             act(event, name, at=NOON)
+
+
+def test_running_period_promises_sign_ups_for_when_its_day_is_fixed(visitor, monkeypatch):
+    event = open_day("东一", DAY, soon(30), audience_kind=Audience.OPEN, capacity=1)
+    inside, after, fixed_day = at(soon(15)), at(soon(31)), soon(20)
+    for name in ("何炳坤", "李丽华"):
+        enter(event, name)
+    assert own_reply(event, member("何炳坤"), now()).text == "已报名。"
+    texts = [own_reply(event, member(name), inside).text for name in ("何炳坤", "李丽华")]
+    assert texts == ["已报名。日子定了以后要重新报名。", "候补。日子定了以后要重新报名。"]
+    assert refusal_of(leave, event, "何炳坤", inside) == "日子定了以后要重新报名，现在不用退出。"
+    refusals = [refusal_of(enter, event, "黄国权", moment) for moment in (inside, after)]
+    assert refusals == ["日子定了以后才能报名。", "活动已经开始，不能再报名。"]
+    assert event.has_begun(inside), "so a cancellation of one rainy day skips it"
+    stop_clock(monkeypatch, inside)
+    key = event.id
+    page = visitor("feng").open(f"/calendar/events/{key}/replies")
+    assert ("日子定了以后才能报名" in page, "已经开始" in page) == (True, False)
+    event = loaded(key)
+    put_off(event, fixed_day)
+    enter(event, "黄国权")
+    assert states(event)["黄国权"] == "confirmed"
 
 
 def test_nightly_job_frees_the_place_of_a_departed_member_on_the_day_itself():
