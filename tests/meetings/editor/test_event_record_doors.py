@@ -25,7 +25,7 @@ from tests.support.cast import one, person, unit
 from tests.support.database import count_of
 from tests.support.days import ago, soon
 from tests.support.visitor import links_on
-from xiqiao.calendar.models import Event
+from xiqiao.calendar.models import Audience, Event
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.home.town.year_events import event_rows
@@ -168,6 +168,7 @@ def test_village_open_day_is_offered_to_its_named_branches_only(visitor, in_db, 
         for branch, days in (("东一", 1), ("东二", 9), ("西一", 1), ("东一", 2), ("东一", 28)):
             final(branch, ago(days), "members_meeting", present=days + 5)
         final("东二", DAY, "members_meeting", state=MeetingState.VOID)
+        final("樵东村", DAY, "members_meeting")
     lin, feng, path = visitor("lin"), visitor("feng"), f"/calendar/events/{event_id}"
 
     def offered(reader, *paths):
@@ -175,28 +176,48 @@ def test_village_open_day_is_offered_to_its_named_branches_only(visitor, in_db, 
             re.findall(rf'action="/meetings/(\d)/event/{event_id}"', "".join(reader.open(p).html for p in paths))
         )
 
-    records = [f"/meetings/{key}" for key in range(1, 7)]
-    assert offered(lin, path) == offered(lin, *records) == ["1", "2", "4"]
+    records = [f"/meetings/{key}" for key in range(1, 8)]
+    assert offered(lin, path) == offered(lin, *records) == ["1", "2", "4", "7"]
     assert offered(feng, path) == ["1", "4"]
     assert offered(visitor("ji"), path, records[0]) == []
     assert feng.fill_in(records[0], f"/meetings/1/event/{event_id}").location == records[0]
-    assert offered(lin, path) == offered(lin, records[1], records[3]) == ["2"]
+    assert offered(lin, path) == offered(lin, *records) == ["2", "7"]
     visitor("wen").fill_in(records[1], f"/meetings/2/event/{event_id}")
-    assert (offered(lin, path), head_count()) == ([], 20)
+    assert (offered(lin, path), head_count()) == (["7"], 20)
     assert "取消关联记录" in feng.open(path)
     assert f"/meetings/2/event/{event_id}" not in feng.open(path)
 
 
-def test_cancelled_coming_and_guests_open_days_offer_nothing(visitor, in_db):
+def test_cancelled_coming_hidden_and_guests_open_days_offer_nothing(visitor, in_db):
     with in_db:
         cancel_event(open_day("东一", ago(20), soon(20), **PLANNED), "不办了")
         open_day("东一", soon(2), soon(20), **PLANNED)
         open_day("东一", ago(20), soon(20), guest="第一中学", **PLANNED)
         final("东一", DAY, "members_meeting")
         event_ids = db.session.scalars(select(Event.id).filter_by(title=TITLE)).all()
+        open_day("樵东村", ago(20), soon(20), audience=("东一",), **PLANNED).audience = Audience.INVITED
     feng = visitor("feng")
     paths = ["/meetings/1", *(f"/calendar/events/{key}" for key in event_ids)]
     assert [path for path in paths if "/meetings/1/event/" in feng.open(path)] == []
+
+
+def test_offer_follows_a_corrected_day_and_may_be_ignored(visitor, in_db):
+    event_id = in_db(lambda: open_day("东一", ago(20), soon(20), **PLANNED).id)
+    feng = begun(visitor).visitor
+    for days, is_offered in ((28, False), (27, True)):
+        feng.fill_in("/meetings/1/minutes", "/meetings/1/facts", day=ago(days), status=None)
+        assert ("是这一次" in feng.open("/meetings/1/minutes")) is is_offered, days
+    words = feng.open(f"/calendar/events/{event_id}").words
+    assert [label in words for label in ("取消活动", "开始记录", "登记未举行")] == [True, True, False]
+
+
+def test_past_joint_day_with_one_record_is_not_called_unheld(visitor, in_db):
+    with in_db:
+        event_id = published("东一", DAY, co_holders=[unit("东二")], **PLANNED).id
+        final("东一", DAY, "members_meeting")
+        loaded(final("东二", DAY, "members_meeting", state=MeetingState.DRAFT).id).sitting.event_id = event_id
+    page = visitor("feng").open(f"/calendar/events/{event_id}")
+    assert (f"/meetings/1/event/{event_id}" in page, "登记未举行" in page) == (True, False)
 
 
 def test_page_of_a_record_without_open_days_reads_no_events(visitor, in_db, statements):
