@@ -31,6 +31,7 @@ from xiqiao.meetings.records.corrections import change_facts
 from xiqiao.meetings.records.creation import stored_outline
 from xiqiao.meetings.records.roll_refresh import pending_roll_changes
 from xiqiao.meetings.votes.rules import RESOLUTION, rule_at, why_not_here
+from xiqiao.meetings.workflow.left_out import state_left_out
 from xiqiao.meetings.workflow.readiness import hints
 from xiqiao.members.models import Post, PostKind
 from xiqiao.organisation.actions import create_unit
@@ -153,6 +154,13 @@ def test_final_roll_of_the_branch_stays_with_its_figures_votes_and_tasks(context
     own_id, committee_id = meeting.tasks[0].id, task_given(kinds=(COMMITTEE,), day=ago(20)).id
     assert follows_up(started(day=ago(1)), own_id)
     assert not follows_up(loaded(1), committee_id)
+
+
+def test_member_who_was_left_out_of_a_roll_of_the_branch_can_be_taken_back(context):
+    meeting = mark(with_branch_roll(), absent=["关树根"])
+    meeting.left_out_ids = [member("关树根").id]
+    state_left_out(meeting, member("关树根").id, is_left_out=False, by=None)
+    assert (meeting.left_out_ids, len(meeting.attendance)) == (None, size(LIFE))
 
 
 def test_committee_keeps_its_roll_and_tasks_from_the_members(context):

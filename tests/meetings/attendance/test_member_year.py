@@ -70,3 +70,8 @@ def test_records_without_names_are_unknown_only_if_the_member_could_attend(shown
         final("东二", ago(10), **brief)
     assert ("年有 2 份记录" in shown("zhou"), "到会 0 次" in shown("zhou")) == (True, False)
     assert ("份记录" in shown("hebo"), "简录不在其中" in shown("hebo")) == (False, True)
+
+
+def test_life_meeting_of_a_committee_without_names_is_unknown_for_every_member(shown, in_db):
+    in_db(lambda: final("东一", ago(10), "committee_meeting", "life_meeting", source=Source.BRIEF, kept_at="支部"))
+    assert "年有 1 份记录" in shown("zhou")
