@@ -15,9 +15,9 @@ _SURNAMES = (
     "郜阚花权强帅屠朴盖练廉禹井祖漆巴丰卿狄计索宣晋芮扈晁阙浦戈伏鹿薄邸雍辜羊裘亓邰杭况宿逯茹诸慕嵇湛宾戎勾茅利揭"
     "尉冶檀昝衡尧禤招植容幸"
 )
-_NAME = re.compile(rf"(?:{'|'.join(LONG_SURNAMES)}|[{_SURNAMES}])\w\w?")
+_NAME = re.compile(rf"(?:{'|'.join(LONG_SURNAMES)}|[{_SURNAMES}])\w\w?(?<!等)")
 
 
 def is_like_name(words: str) -> bool:
-    """Return whether the words are a surname and a given name: 陈明 or 欧阳嘉敏, but not 上述 or 发展陈明."""
+    """Return whether the words are a surname and a given name: 陈明 or 欧阳嘉敏, but not 上述, 陈明等 or 发展陈明."""
     return _NAME.fullmatch(words) is not None
