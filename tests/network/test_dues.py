@@ -15,7 +15,7 @@ from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind
 from xiqiao.network.dues import dues_of
 from xiqiao.network.units import standing_counts
-from xiqiao.organisation.models import Term
+from xiqiao.organisation.models import Term, UnitForm
 
 
 def test_unit_page_lists_open_issues_with_their_reason_and_a_link(visitor, in_db):
@@ -39,6 +39,12 @@ def test_unit_page_lists_open_issues_with_their_reason_and_a_link(visitor, in_db
         assert [part for part in parts if part not in page] == []
     assert lin.fill_in("/units/5/term", began_on="2026.3.1", basis="批复").location == "/units/5"
     assert "任期已满" not in lin.open("/units/5")
+
+
+def test_joint_branch_with_too_few_members_is_not_told_to_form_another(visitor, in_db):
+    with in_db:
+        unit("东二").form = UnitForm.JOINT_BRANCH
+    assert "正式党员 2 名，不足 3 名，应报上级党组织调整。" in visitor("lin").open("/units/5")
 
 
 def test_lapsed_posts_are_shown_only_to_editors_of_the_unit(visitor, in_db):
