@@ -6,6 +6,7 @@ from datetime import date
 import pytest
 from sqlalchemy import delete
 
+from tests.calendar.answers import excuse
 from tests.calendar.helpers import at, open_day, published
 from tests.support.actions import cancel_event
 from tests.support.cast import person
@@ -53,6 +54,22 @@ def test_desk_month_and_list_sort_open_days_by_the_end_of_their_periods(visitor)
     assert titles("/calendar/month", "近期活动") == ["11月6日", "10月下旬", "11月", *["下半年"] * 4]
     fixed_in_december = ["12月4日", "12月11日", "12月18日"]
     assert titles("/calendar") == ["10月下旬", "11月6日", "11月20日", "11月", *fixed_in_december, *["下半年"] * 5]
+
+
+def test_desk_labels_an_open_day_with_the_last_month_of_its_period(visitor):
+    open_day("东一", day(7, 1), day(12, 31), title="下半年")
+    assert "12月 待定 下半年 7月至12月，日子待定" in visitor("mai").open("/").words
+
+
+@pytest.mark.parametrize(("reason", "link"), [("住院", "原因已保存"), ("", "写请假原因")])
+def test_desk_says_whether_a_reason_is_saved_without_its_words(reason, link, visitor):
+    event = published("东一", day(11, 6), wants_reply=True)
+    excuse(event, "麦小苗", reason)
+    db.session.commit()
+    mai = visitor("mai")
+    desk = mai.open("/")
+    part = mai.submit(desk, f"/calendar/events/{event.id}/reply", htmx=True, status=200, answer="excused")
+    assert [re.findall("原因已保存|写请假原因|住院", page.html) for page in (desk, part)] == [[link], [link]]
 
 
 @pytest.mark.parametrize("scope", [Scope.MINE, Scope.TOWN])
