@@ -35,6 +35,12 @@ def test_former_name_proposes_its_unit_and_founds_none(lin, in_db, renamed, rows
     assert in_db(lambda: one(Place, name="河畔党群服务站").unit_id == unit("榕园").id)
 
 
+def test_former_name_of_a_parent_proposes_its_unit(lin, renamed):
+    path = uploaded(lin, book("简称 上级|第一党小组 大涡"), "units")
+    assert f"是不是{NEW_NAME}？" in lin.open(path).words
+    assert "1 个新增" in answered_page(lin, path, unit_0=NEW_NAME).words
+
+
 def test_former_name_can_be_given_to_a_new_unit(lin, in_db, renamed):
     path = uploaded(lin, book("站点名称 所属单位|河畔党群服务站 大涡党支部"), "places")
     assert "要一起设立吗" in answered_page(lin, path, unit_0="大涡党支部")
