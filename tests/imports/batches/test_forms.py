@@ -66,7 +66,7 @@ def test_import_questions_form_returns_posted_answers_and_clears_reopened_ones(a
     fields = [field for field in form if field.name.startswith(("unit", "again"))]
     assert [f"{field.type} {field.label.text} {field.data}{field.description}" for field in fields] == [
         "StringField “东经”是哪个单位 东一经济社",
-        "StringField “西经”是哪个单位 ",
+        "StringField “西经”是哪个单位 是不是东一经济社？",
         "StringField “经济”是哪个单位 ",
         "SelectField 哪个？ ",
         "StringField 叫什么？ 丙",
