@@ -36,6 +36,8 @@ from xiqiao.meetings.attachments.actions import add_files
 from xiqiao.operations.version import version_text
 
 RECORDS, PAGES_EACH, DOWNLOADS = 31, 3, 4
+#: Downloads that follow each other, over which the memory must level off.
+REPEATS = 10
 
 
 def main(checkout: str = "") -> None:
@@ -53,6 +55,7 @@ def main(checkout: str = "") -> None:
         with serving(settings, processes=1) as server:
             print(version_text(), flush=True)
             _measure_download(server, book)
+            _measure_repeated_downloads(server, book)
             _measure_card_beside_downloads(server, book, card)
     finally:
         drop(settings)
@@ -96,6 +99,17 @@ def _measure_download(server: Server, book: str) -> None:
     pictures = sum(name.startswith("word/media/") for name in ZipFile(BytesIO(content)).namelist())
     print(f"  Word yearbook with {pictures} pages, {len(content) / 1e6:.0f} MB")
     print(f"  CPU time {seconds:.1f} s, added memory {max(samples) - samples[0]:.0f} MB (target: 100)", flush=True)
+
+
+def _measure_repeated_downloads(server: Server, book: str) -> None:
+    """Print the server's memory after its first yearbook, and after each further one."""
+    clerk, pid = Browser(server.port, "feng", timeout=600), server.process.pid
+    levels = [memory(pid)]
+    while len(levels) < REPEATS:
+        _page_seconds(clerk, book)
+        levels.append(memory(pid))
+    print(f"  memory after each of {REPEATS} downloads: {', '.join(f'{level:.0f}' for level in levels)} MB")
+    print(f"  rise after the second: {max(levels[1:]) - levels[1]:.0f} MB (target: 30)", flush=True)
 
 
 def _measure_card_beside_downloads(server: Server, book: str, card: str) -> None:
