@@ -18,7 +18,7 @@ from bench.bulk import add
 from bench.data import ENTRIES, entries
 from xiqiao.audit.models import Entry
 from xiqiao.audit.queries import head
-from xiqiao.calendar.models import PARTY_DAY, Event, EventState, EventUnit, Kind, Part, event_to_kind
+from xiqiao.calendar.models import PARTY_DAY, Event, EventState, EventUnit, Kind, Part, Whose, event_to_kind
 from xiqiao.core.clock import start_of_day, today
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
@@ -116,7 +116,7 @@ def _add_party_days(meetings: Sequence[Held], kind_id: int) -> dict[int, int]:
 def _add_records(meetings: Sequence[Held], event_ids: dict[int, int], kind_ids: dict[str, int]) -> None:
     sitting, meeting = records.sitting(0, 0), records.meeting(0, 0, 0)
     sitting["title"] = "例会"
-    meeting |= {"source": Source.HERE, "expected": 8, "present": 7}
+    meeting |= {"source": Source.HERE, "whose": Whose.MEMBERS, "expected": 8, "present": 7}
     add(Sitting, ({**sitting, **held.times, "id": held.key, "event_id": event_ids.get(held.key)} for held in meetings))
     add(
         Meeting,
