@@ -228,3 +228,14 @@ def test_task_of_a_final_record_can_be_reassigned_and_papers_keep_the_old_owner(
 def test_birth_month_in_an_owners_name_selects_the_right_namesake(context):
     _, younger = (enrol("陈伟强", short="东一", birth=born) for born in ("1950-02", "1990-07"))
     assert among_members(unit("东一"), ["陈伟强（1990-07生）", "陈伟强"]) == [younger.id, None]
+
+
+@pytest.mark.parametrize(
+    ("kind", "readers"), [("members_meeting", "以后开会的人和上级看得到"), ("life_meeting", "只给本支部和党建办看")]
+)
+def test_field_of_the_outcome_says_who_reads_it(visitor, in_db, kind, readers):
+    in_db(lambda: task_given("东一", kinds=(kind,)))
+    clerk = visitor("feng")
+    refused = clerk.post("/tasks/1/closing", status=422, text="办好了", done_on="2000-1-1")
+    for page in (clerk.open("/tasks/1"), refused):
+        assert f"办结时写的，{readers}" in page
