@@ -6,7 +6,7 @@ from typing import NamedTuple
 from flask import url_for
 
 from xiqiao.calendar.agenda.lines import AgendaLine, Circle
-from xiqiao.calendar.days.texts import former_start_text, short_day, time_text
+from xiqiao.calendar.days.texts import former_start_text, near_day_text, short_day
 from xiqiao.calendar.events.announced_changes import day_before_last_move
 from xiqiao.calendar.models import EventState, NoticeKind
 from xiqiao.calendar.reminders.queries import Notice
@@ -32,6 +32,14 @@ def event_row(line: AgendaLine, relocated_ids: Collection[int]) -> EventRow:
     place = (line.place_label or line.event.unit.short_name) if line.event else ""
     details = f"{line.start_text()}　{line.units_text if line.count > 1 else place}"
     return EventRow(line, _url_of(line), details, _badge_of(line, relocated_ids))
+
+
+def coming_heading(lines: Sequence[AgendaLine], next_line: AgendaLine | None) -> str:
+    """Return the heading of the list of coming events: 后续活动 if they all follow the one in the panel."""
+    if next_line is None:
+        return "近期活动"
+    start = (next_line.day, next_line.starts_at)
+    return "近期活动" if any((line.due_day, line.starts_at) < start for line in lines) else "后续活动"
 
 
 def next_event_text(lines: Sequence[AgendaLine]) -> str:
@@ -82,7 +90,7 @@ def change_row(notice: Notice) -> ChangeRow:
         return ChangeRow(notice, notice.detail if notice.is_withdrawal else event.reason, "neutral")
     if notice.has_new_place or notice.is_restored:
         return ChangeRow(notice, notice.detail, "warn")
-    return ChangeRow(notice, f"改到{short_day(event.day)} {time_text(event)}", "warn")
+    return ChangeRow(notice, f"改到{near_day_text(event)}", "warn")
 
 
 def next_change_text(notice: Notice) -> str:
