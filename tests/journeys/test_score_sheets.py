@@ -82,6 +82,8 @@ class TestWithoutANetwork:
             gu.press("提交")
             gu.sees("有网络时再按提交")
             expect(card(gu, "无障碍与适老")).to_be_visible()
+            expect(gu.page.locator("html")).to_have_css("overscroll-behavior-y", "contain")
+        expect(gu.page.locator("html")).to_have_css("overscroll-behavior-y", "auto")
         calm(gu)
 
     def test_unsent_marks_can_be_exported_to_a_file_and_imported(self, gu, house):
