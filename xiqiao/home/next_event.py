@@ -36,17 +36,22 @@ def _is_certain(line: AgendaLine) -> bool:
 
 
 def desk_answers(account: Account, agenda: Sequence[AgendaLine], news: Sequence[Notice], at: datetime) -> DeskAnswers:
-    """Read the answers to the events that may get the panel, and to all events with sign-up that the desk lists."""
+    """Read the member's answers, and label the events at which the member has no place."""
     member_id = account.member_id or 0
+    events = _events_with_answers(agenda, news)
+    replies = own_replies(events, member_id, at)
+    labels = {event_id: reply.missing_place for event_id, reply in replies.items() if reply.missing_place}
+    talk_ids = _own_talk_ids([event for event in events if event.id in labels], member_id)
+    return DeskAnswers(replies, {event_id: label for event_id, label in labels.items() if event_id not in talk_ids})
+
+
+def _events_with_answers(agenda: Sequence[AgendaLine], news: Sequence[Notice]) -> list[Event]:
+    """Return the events that may get the panel, and the listed ones with sign-up that take place for the member."""
     changes = last_of_each_event(notice for notice in news if notice.is_pressing)
     listed = [line.event for line in agenda if line.event]
     listed += [notice.event for notice in changes if not notice.is_withdrawal]
     events = {event for event in listed if event.audience is Audience.OPEN and event.state is not EventState.CANCELLED}
-    events |= {line.event for line in agenda if line.event and _is_certain(line)}
-    replies = own_replies(list(events), member_id, at)
-    labels = {event_id: reply.missing_place for event_id, reply in replies.items() if reply.missing_place}
-    talk_ids = _own_talk_ids([event for event in events if event.id in labels], member_id)
-    return DeskAnswers(replies, {event_id: label for event_id, label in labels.items() if event_id not in talk_ids})
+    return list(events | {line.event for line in agenda if line.event and _is_certain(line)})
 
 
 def _own_talk_ids(events: Collection[Event], member_id: int) -> set[int]:
