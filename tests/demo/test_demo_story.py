@@ -200,7 +200,7 @@ def check_clerk(visitor):
     clerk = Clerk(visitor, JOB).press("填入一份示例记录").tick("支部党员大会").press("开始记录").press("都对")
     assert "下一步请点" not in clerk.page
     assert visitor.open(JOB, 303).location == clerk.path
-    assert "已记为党员大会决议" in clerk.press("记为党员大会决议", subject="装路灯").page
+    assert "已记为党员大会决议" in clerk.press("研究在村口加装路灯").press("记为党员大会决议").page
     assert "下一步请点上面的“评委”" in clerk.press("此外都没有").page, "the member has replied already"
 
 
