@@ -20,7 +20,7 @@ from xiqiao.meetings.models import FOLLOW_UP, MeetingState
 from xiqiao.meetings.records.corrections import change_facts
 from xiqiao.meetings.records.creation import stored_outline
 from xiqiao.meetings.records.roll_refresh import pending_roll_changes
-from xiqiao.meetings.records.shared_content import shared_differences
+from xiqiao.meetings.records.shared_content import changed_shared_labels, shared_differences
 from xiqiao.members.models import Post, PostKind
 
 LIFE, COMMITTEE = "life_meeting", "committee_meeting"
@@ -144,6 +144,18 @@ def test_record_of_one_unit_is_not_compared(context):
     void(meeting, "点错了")
     meeting.sitting.ends_at += timedelta(hours=1)
     assert (restore(meeting), meeting.state) == ("", MeetingState.FINAL)
+
+
+def test_record_without_a_version_is_not_compared(context):
+    assert changed_shared_labels(started("东一", "东二")) == []
+
+
+def test_void_draft_whose_roll_would_be_empty_does_not_prevent_a_correction(context):
+    void(started("东一", "东二"), "没有参加")
+    db.session.execute(delete(Post).where(Post.unit_id == unit("东一").id))
+    appoint(member("苏雪梅"), PostKind.ORGANISATION_OFFICER, short="东二")
+    correct(2, COMMITTEE)
+    assert [loaded(key).whose for key in (1, 2)] == [Whose.MEMBERS, Whose.COMMITTEE]
 
 
 @pytest.mark.parametrize("was_final", [False, True])
