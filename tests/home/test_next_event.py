@@ -8,8 +8,8 @@ from tests.support.actions import cancel_event
 from tests.support.cast import account
 from tests.support.days import soon
 from xiqiao.calendar.agenda.lines import AgendaLine
-from xiqiao.calendar.models import Audience, Event, Theme
-from xiqiao.calendar.reminders.queries import notices_for
+from xiqiao.calendar.models import Audience, Event, NoticeKind, Theme
+from xiqiao.calendar.reminders.queries import Notice, notices_for
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import now
 from xiqiao.home.desk_panels import coming_lines, event_panels
@@ -93,6 +93,13 @@ def test_place_returns_with_the_event_and_a_cancelled_event_has_no_label(context
     leave(event, "何炳坤")
     cancel_event(event, "台风")
     assert desk() == ("党日", {})
+
+
+def test_change_has_no_label_if_the_members_branch_left_the_event(context):
+    event = published(day=soon(3), **VOLUNTARY)
+    for is_withdrawal, labels in ((False, {event.id: "自愿报名"}), (True, {})):
+        notice = Notice(NoticeKind.CANCELLED, "", event, "", now(), is_pressing=True, is_withdrawal=is_withdrawal)
+        assert desk_answers(account("hebo"), [], [notice], now()).placeless == labels
 
 
 def test_talk_has_no_label_for_its_lecturer_alone(context):
