@@ -29,7 +29,14 @@ def pasted(case, unit) -> Meeting:
     kinds = kinds_of(*case["truth"]["kinds"])
     sitting = Sitting(day=day, starts_at=at_minute(day, 0), kinds=kinds, items=[item], place="", online="")
     meeting = Meeting(
-        id=0, sitting=sitting, unit=unit, day=day, answers=[], state=MeetingState.DRAFT, source=Source.HERE
+        id=0,
+        sitting=sitting,
+        unit=unit,
+        unit_id=unit.id,
+        day=day,
+        answers=[],
+        state=MeetingState.DRAFT,
+        source=Source.HERE,
     )
     for number, name in enumerate(case["roll"], 1000):
         is_full = name not in case["probationary"]
