@@ -20,7 +20,7 @@ from xiqiao.meetings.models import FOLLOW_UP, MeetingState
 from xiqiao.meetings.records.corrections import change_facts
 from xiqiao.meetings.records.creation import stored_outline
 from xiqiao.meetings.records.roll_refresh import pending_roll_changes
-from xiqiao.meetings.records.shared_content import changed_shared_labels, shared_differences
+from xiqiao.meetings.records.shared_content import _shared_differences, changed_shared_labels
 from xiqiao.members.models import Post, PostKind
 
 LIFE, COMMITTEE = "life_meeting", "committee_meeting"
@@ -57,13 +57,13 @@ CONTENT = {
     ],
 )
 def test_only_shared_facts_and_words_are_compared(change, labels):
-    assert shared_differences(CONTENT, CONTENT | change) == shared_differences(CONTENT | change, CONTENT) == labels
+    assert _shared_differences(CONTENT, CONTENT | change) == _shared_differences(CONTENT | change, CONTENT) == labels
 
 
 def test_keys_that_an_old_version_lacks_are_not_compared():
     old_item = {key: value for key, value in ITEM.items() if key not in ("subjects", "lecture_title")}
     present = CONTENT | {"agenda": [ITEM | {"subjects": "修路", "lecture_title": "党章"}]}
-    assert shared_differences(CONTENT | {"agenda": [old_item]}, present) == []
+    assert _shared_differences(CONTENT | {"agenda": [old_item]}, present) == []
 
 
 def correct(key, *kind_keys, **facts):

@@ -23,10 +23,10 @@ def changed_shared_labels(meeting: Meeting) -> list[str]:
     others = select(Meeting.id).where(Meeting.sitting_id == meeting.sitting_id, Meeting.id != meeting.id)
     if not (meeting.versions and has_row(others)):  # void ones count, since their units may have made the change
         return []
-    return shared_differences(content_in(meeting.versions[-1]), snapshot_of(meeting))
+    return _shared_differences(content_in(meeting.versions[-1]), snapshot_of(meeting))
 
 
-def shared_differences(frozen: Content, present: Content) -> list[str]:
+def _shared_differences(frozen: Content, present: Content) -> list[str]:
     """Name the shared parts in which two contents differ. Keys that an old layout lacks are not compared."""
     labels = [label for key, label in _FACT_LABELS.items() if _differs(frozen, present, key)]
     if _kind_keys(frozen) != _kind_keys(present):
