@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import loaded
 from tests.organisation.helpers import end
 from tests.support.actions import confirm, reopen
@@ -70,6 +71,15 @@ def test_criticism_that_another_group_finished_stays_closed_to_the_receiver(rece
     in_db(lambda: end(unit("第一小组"), unit("第二小组"), on=ago(6)))
     in_db(lambda: merge(2))
     assert reads_and_finds(receiver) == (False, False)
+
+
+def test_receivers_desk_does_not_lead_to_a_signature_that_she_may_not_register(receiver, lin, in_db):
+    in_db(lambda: record("第一小组"))
+    in_db(lambda: merge(2))
+    in_db(lambda: reopen(loaded(1), "更正"))
+    lin.open("/meetings/1/documents/print?to_sign=y")
+    receiver.open("/meetings/1/confirmation/paper", status=403)
+    assert Clerk(receiver, "/").tree.xpath("//a[contains(., '待签字')]/@href") == ["/meetings/1"]
 
 
 def test_former_clerk_reads_the_criticism_again_after_an_undo(visitor, in_db):
