@@ -25,15 +25,28 @@ from xiqiao.members.models import Post, PostKind
 
 LIFE, COMMITTEE = "life_meeting", "committee_meeting"
 ITEM = {
-    "title": "修路", "presenter": "罗耀祥", "text": "听取方案。", "points": "", "decision": "", "subjects": None,
-    "lecture_title": "", "is_criticism": False, "followed": [],
-}  # fmt: skip
+    "title": "修路",
+    "presenter": "罗耀祥",
+    "text": "听取方案。",
+    "points": "",
+    "decision": "",
+    "subjects": None,
+    "lecture_title": "",
+    "is_criticism": False,
+    "followed": [],
+}
 LAST = ITEM | {"title": "其他", "text": ""}
 FOLLOWING = ITEM | {"title": FOLLOW_UP, "text": "", "followed": [{"text": "把路量好"}]}
 CONTENT = {
-    "title": "党员大会", "starts_at": "2026-11-05T19:30+08:00", "ends_at": None, "place": "祠堂", "online": "",
-    "observers": [], "kinds": [{"key": "a", "name": "甲"}, {"key": "b", "name": "乙"}], "agenda": [ITEM, LAST],
-}  # fmt: skip
+    "title": "党员大会",
+    "starts_at": "2026-11-05T19:30+08:00",
+    "ends_at": None,
+    "place": "祠堂",
+    "online": "",
+    "observers": [],
+    "kinds": [{"key": "a", "name": "甲"}, {"key": "b", "name": "乙"}],
+    "agenda": [ITEM, LAST],
+}
 
 
 @pytest.mark.parametrize(

@@ -13,8 +13,13 @@ from xiqiao.meetings.models import FOLLOW_UP, Meeting
 from xiqiao.meetings.records.snapshot import Content, content_in, snapshot_of
 
 _FACT_LABELS = {
-    "title": "名称", "starts_at": "时间", "ends_at": "时间", "place": "地点", "online": "线上方式", "observers": "列席",
-}  # fmt: skip
+    "title": "名称",
+    "starts_at": "时间",
+    "ends_at": "时间",
+    "place": "地点",
+    "online": "线上方式",
+    "observers": "列席",
+}
 _ITEM_WORDS = ("title", "presenter", "text", "points", "decision", "subjects", "lecture_title")
 
 
