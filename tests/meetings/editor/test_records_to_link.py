@@ -5,11 +5,13 @@ import pytest
 from tests.calendar.helpers import published
 from tests.meetings.duties.helpers import bare, enable, final
 from tests.meetings.editor.clerk import Clerk
-from tests.meetings.helpers import loaded
+from tests.meetings.helpers import loaded, started
 from tests.organisation.helpers import branch
-from tests.support.cast import unit
+from tests.support.cast import member, unit
 from tests.support.database import count_of
 from tests.support.days import ago
+from xiqiao.calendar.replies.arrivals import arrive
+from xiqiao.core.clock import now
 from xiqiao.meetings.models import Meeting, MeetingState
 
 OFFER = "已经另外记过的"
@@ -54,6 +56,20 @@ def test_form_from_the_desk_links_a_record_of_another_day(visitor, in_db, event_
     assert wen.press("是这一份").path == path
     assert in_db(lambda: (loaded(1).sitting.event_id, count_of(Meeting))) == (event_id, 4)
     assert "请记录：巡河" not in wen.open("/").page
+
+
+def test_list_of_arrivals_offers_the_record_beside_its_own_button_to_begin_one(visitor, in_db):
+    with in_db:
+        event = published("东一", ago(3))
+        arrive(event, member("李丽华"), by=None, at=now())
+        event_id = event.id
+    path = f"/calendar/events/{event_id}/replies"
+    feng = Clerk(visitor("feng"), path)
+    assert ("开始记录" in feng.offers(), offers(feng)) == (True, [])
+    in_db(lambda: started(kinds=("party_day",), day=ago(2)).id)
+    assert feng.open(path).press("是这一份").path == "/meetings/1/minutes"
+    assert in_db(lambda: loaded(1).sitting.event_id) == event_id
+    assert offers(feng.open(path)) == []
 
 
 def test_offer_outlasts_a_refusal_and_may_be_ignored(visitor, in_db, event_id):
