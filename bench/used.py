@@ -60,8 +60,8 @@ def open_every_kind(server: Server, app: Intranet, logins: Sequence[str]) -> lis
     return visits
 
 
-def _response(browser: Browser, path: str) -> SimpleNamespace:
-    """Open a page, and return as much of a test response as `crawl` reads."""
+def _response(browser: Browser, path: str, **_options: object) -> SimpleNamespace:
+    """Open a page, and return as much of a test response as `crawl` reads. The test client's options do not apply."""
     answer = browser.get(iri_to_uri(path))
     if answer.status >= 500:
         raise RuntimeError(f"{path}: {answer.status}")

@@ -1,10 +1,13 @@
 """The measuring tools of `make bench`."""
 
+from types import SimpleNamespace
+
 import pytest
 from sqlalchemy import select, text
 from sqlalchemy.orm import selectinload
 
-from bench import buffers, data, engines, morning, records
+from bench import buffers, data, engines, morning, records, used
+from bench.client import Answer
 from xiqiao.config import load_settings
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Meeting
@@ -43,6 +46,12 @@ def test_meeting_records_generated_for_benchmarks_have_attendance_and_are_indexe
         lines = [(line.member_id, line.name) for line in meeting.attendance]
         assert lines == people.get(meeting.unit_id, [])[: records.LINES]
     assert not list(meeting_differences())
+
+
+def test_benchmark_crawls_through_the_links_of_a_server(app, monkeypatch):
+    page = Answer(200, {"content-type": "text/html"}, b'<a href="/me"></a>')
+    monkeypatch.setattr(used, "Browser", lambda *_, **__: SimpleNamespace(get=lambda _path: page))
+    assert len(used.open_every_kind(SimpleNamespace(port=0), app, ["lin"])) == 3
 
 
 def test_morning_counts_a_page_as_cold_if_it_was_requested_in_the_first_seconds():
