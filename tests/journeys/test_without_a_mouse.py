@@ -47,6 +47,7 @@ def test_success_notice_gets_the_focus_and_prefixes_the_page_title(walker):
     mai = walker("mai")
     mai.open("/calendar/events/1").press("请假")
     mai.follow("写请假原因")
+    expect(mai.page.locator("h1")).to_be_focused()  # or it takes the focus just before Enter is pressed
     mai.page.get_by_role("button", name="保存原因").press("Enter")
     expect(mai.page.locator("#notices .notice")).to_be_focused()
     expect(mai.page).to_have_title(re.compile("^已完成：第四季度党员大会和党课"))
