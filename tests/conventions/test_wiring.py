@@ -29,7 +29,7 @@ def test_no_module_registers_anything_at_import_time():
         for path in MODULES
         for statement in parsed(path).body
         if isinstance(statement, ast.Expr | ast.For)
-        if re.search(r"\b(register(_\w+)?|guard_undo)\(", ast.unparse(statement))
+        if re.search(r"\b(register(_\w+)?|guard_undo|implement)\(", ast.unparse(statement))
     ]
 
 

@@ -1,15 +1,16 @@
-"""Attendance as the records of an event have it. A later package keeps the records, and registers their source.
+"""Attendance as the records of an event have it. A later package keeps the records.
 
 The list of the event owns the attendance until a record is complete. From then on the record does.
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from xiqiao.calendar.models import Event
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.hooks import Hook
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 
@@ -52,20 +53,13 @@ class EventRecord:
         return sum(mark.was_there for member_id, mark in self.marks.items() if member_id in self.expected_ids)
 
 
-_RecordSource = Callable[[Event, Person], list[EventRecord]]
-#: A dict as an ordered set, since each `create_app` registers the same functions again.
-_sources: dict[_RecordSource, None] = {}
-
-
-def register_record_source(source: _RecordSource) -> None:
-    _sources[source] = None
+#: Hook behind `records_of`.
+read_records: Hook[[Event, Person], list[EventRecord]] = Hook()
 
 
 def records_of(event: Event, reader: Person) -> list[EventRecord]:
     """Return the records of an event that are not void. An event of a coming day has none."""
-    if event.day > today():
-        return []
-    return [record for source in _sources for record in source(event, reader)]
+    return [] if event.day > today() else read_records(event, reader)
 
 
 def refuse_contradicting_leaves(event: Event, members: Iterable[Member], *, by: Person, ends_arrival: bool) -> None:

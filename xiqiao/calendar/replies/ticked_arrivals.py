@@ -8,7 +8,7 @@ from flask_login import current_user
 from xiqiao.calendar.lookups import ticked_members
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.replies import actions as replies
-from xiqiao.calendar.replies.arrivals import arrive, run_arrival_hooks, undo_arrival
+from xiqiao.calendar.replies.arrivals import after_arrivals, arrive, undo_arrival
 from xiqiao.calendar.replies.attendance_list import AttendanceList, own_attendance_list
 from xiqiao.calendar.replies.participants import people_who_came
 from xiqiao.core.clock import now
@@ -33,7 +33,7 @@ def enter_ticked_arrivals(event: Event) -> str:
     if absent:
         message += f"{first_five(member.name for member in absent)}在会议记录里是缺席，不在其内；来了的请在记录里改。"
     # A tick also confirms a scan at the door, which by itself changes no mark of a record.
-    return message + "".join(run_arrival_hooks(event, [member.id for member in members], by=current_user, at=now()))
+    return message + "".join(after_arrivals(event, [member.id for member in members], current_user, now()))
 
 
 def remove_ticked_arrivals(event: Event) -> str:
@@ -43,7 +43,7 @@ def remove_ticked_arrivals(event: Event) -> str:
     members = [member for member in ticked_members(attendance.people) if member.id in arrived_ids]
     for member in members:
         undo_arrival(event, member, by=current_user)
-    consequences = run_arrival_hooks(event, [member.id for member in members], by=current_user, at=now())
+    consequences = after_arrivals(event, [member.id for member in members], current_user, now())
     return f"已撤销 {len(members)} 人的到场。{''.join(consequences)}"
 
 

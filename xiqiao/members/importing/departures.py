@@ -47,7 +47,7 @@ def departures_of(batch: Batch) -> Departures:
             url = url_for("member_fact.choose", member_id=member.id, batch=batch.id)
             detail = f"{branch_name}，{_reason_text(row)}"
             people[member.id] = Departure(member.name, detail, url=url, is_marked=row.action is Action.ERROR)
-    return Departures([*people.values()], handover_url(entered_ids) if entered_ids else "")
+    return Departures([*people.values()], handover_url(entered_ids, None) if entered_ids else "")
 
 
 def _reason_text(row: StagedRow) -> str:
