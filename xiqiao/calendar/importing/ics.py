@@ -19,6 +19,7 @@ from xiqiao.core.display.formatting import shortened
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import clean_text
 from xiqiao.imports.cells.readers import Value
+from xiqiao.imports.formats.decoding import decoded
 from xiqiao.imports.importers import OtherFile
 from xiqiao.imports.tables.rows import FindingLevel, Row, RowFinding
 
@@ -63,13 +64,8 @@ def read_calendar(content: bytes) -> tuple[list[Row], list[RowFinding]]:
     Raises RuleBroken if the whole file cannot be read.
     """
     refuse_calendar(content)
-    unfolded = FOLD.sub(b"", content)
-    try:
-        text = unfolded.decode()
-    except UnicodeDecodeError:
-        text = unfolded.decode("gb18030", "replace")  # encoding of old Chinese programs
-        if "\ufffd" in text:
-            raise RuleBroken("日历文件里有乱码，请从日历程序里重新导出。") from None
+    if (text := decoded(FOLD.sub(b"", content))) is None:
+        raise RuleBroken("日历文件里有乱码，请从日历程序里重新导出。")
     head, *events = EVENT_BEGIN.split(text)
     if not events:
         raise RuleBroken("日历文件里没有活动。")

@@ -7,6 +7,7 @@ from itertools import islice
 from pathlib import PurePath
 
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.imports.formats.decoding import decoded
 from xiqiao.imports.formats.raw_sheets import RawSheet
 from xiqiao.imports.formats.unpacking import COLUMNS_MOST, ROWS_MOST, text_cell
 from xiqiao.imports.settings import LARGEST_TEXT, LARGEST_TEXT_MEGABYTES
@@ -14,8 +15,6 @@ from xiqiao.imports.settings import LARGEST_TEXT, LARGEST_TEXT_MEGABYTES
 #: Separators of .csv files. Excel and WPS choose one by the settings of the machine.
 SEPARATORS = (",", "\t", ";")
 QUOTED = re.compile(r'"[^"]*"')
-#: Encodings of the formats “CSV UTF-8” and “CSV” of Chinese Excel. “Unicode text” is recognised by `UTF16`.
-ENCODINGS = ("utf-8-sig", "gb18030")
 #: Byte order marks of UTF-16.
 UTF16 = (b"\xff\xfe", b"\xfe\xff")
 #: Excel saves 1972.10 as 1972.1. Such a text is turned back into a number, so that its reader asks for the month.
@@ -34,7 +33,8 @@ def text_sheet(content: bytes, name: str) -> RawSheet:
     """
     if len(content) > LARGEST_TEXT:
         raise RuleBroken(f"文件超过 {LARGEST_TEXT_MEGABYTES} MB，请只保留表格再传。", "file")
-    text = _decode(content)
+    if (text := decoded(content)) is None:
+        raise RuleBroken("文件的文字编码读不出来，请用 Excel 或 WPS 打开，检查没有乱码后另存为 .xlsx 再传。", "file")
     rows = []
     position = 0
     is_too_wide = False
@@ -71,14 +71,3 @@ def _separator(text: str) -> str:
         if any(separator in line for separator in SEPARATORS):
             return max(SEPARATORS, key=line.count)
     return SEPARATORS[0]
-
-
-def _decode(content: bytes) -> str:
-    if content[:2] in UTF16:
-        return content.decode("utf-16", "replace")
-    for encoding in ENCODINGS:
-        try:
-            return content.decode(encoding)
-        except UnicodeDecodeError:
-            continue
-    raise RuleBroken("文件的文字编码读不出来，请用 Excel 或 WPS 打开，检查没有乱码后另存为 .xlsx 再传。", "file")
