@@ -27,7 +27,7 @@ from xiqiao import create_app
 from xiqiao.core.app import Intranet
 
 OFFICE = "lin"
-PAGES = {"desk of a secretary": ("wen", "/"), "a judge's day page": ("gu", "/sheets/day")}
+PAGES = {"dashboard of a secretary": ("wen", "/"), "a judge's day page": ("gu", "/sheets/day")}
 ROUNDS, REQUESTS = 9, 20
 MOST_SLOWDOWN = 1.15
 
@@ -50,7 +50,7 @@ def main(folder: str = "") -> None:
 
 
 def open_every_kind(server: Server, app: Intranet, logins: Sequence[str]) -> list[Callable[[], object]]:
-    """Follow the links from these people's desks to one page of each kind. Return a call that repeats each visit."""
+    """Follow the links on these people's dashboards to one page of each kind. Return a call that repeats each."""
     opened = defaultdict(lambda: PAGES_OF_A_KIND - 1)  # leaves the crawl one page of each kind
     visits = []
     for login in logins:

@@ -29,7 +29,7 @@ from xiqiao.organisation import data_sources
 
 APPROVED = Path(__file__).parent
 LISTS = APPROVED.with_name("imports")
-#: People who follow the links of their desk. Pages further on are read once, by the first who finds them.
+#: People who follow the links of their dashboard. Pages further on are read once, by the first who finds them.
 READERS = ("lin", "feng", "wen", "gu", "hebo", "axi")
 #: Pages that differ each time: ills of the machine, a secret key.
 EXCLUDED = ("system.show", "me.second_factor")
@@ -85,7 +85,7 @@ def text_of(html):
 
 
 def pages_behind(visitor, read_by_any):
-    """Return the pages to which the links of a desk lead, and those behind them that nobody read before."""
+    """Return the pages to which the links of a dashboard lead, and those behind them that nobody read before."""
     routes, waiting, pages = visitor.app.url_map.bind("localhost"), deque(["/"]), []
     while waiting:
         path = waiting.popleft()
@@ -94,7 +94,7 @@ def pages_behind(visitor, read_by_any):
             continue
         html = answer.get_data(as_text=True)
         pages.append(f"## {RANDOM.sub('…', path)}\n{text_of(html)}")
-        known = {"home.desk", *EXCLUDED} if path == "/" else read_by_any
+        known = {"home.dashboard", *EXCLUDED} if path == "/" else read_by_any
         for link in map(unescape, re.findall(r'<a [^>]*href="(/[^"#]*)', html)):
             try:
                 endpoint, _ = routes.match(link.partition("?")[0], "GET")

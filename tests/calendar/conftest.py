@@ -9,8 +9,8 @@ from xiqiao.calendar.days.working_days import Shift
 from xiqiao.calendar.events.series import Series, new_series
 from xiqiao.calendar.models import Kind, Theme
 from xiqiao.calendar.series.actions import plan_series
+from xiqiao.core.dashboard import lines_of
 from xiqiao.core.db import db
-from xiqiao.core.desk import lines_of
 
 
 @pytest.fixture
@@ -67,7 +67,7 @@ def repeat(draw_series):
 
 @pytest.fixture
 def todo(app, person):
-    """`todo("feng", "讲师")` returns title, detail, URL and deadline of each line on her desk with that word."""
+    """`todo("feng", "讲师")` returns title, detail, URL and deadline of each line on her dashboard with that word."""
 
     def read(login, word):
         with app.test_request_context():

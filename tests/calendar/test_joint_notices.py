@@ -102,7 +102,7 @@ def test_undoing_an_answer_carries_later_replies_or_says_that_it_cannot(visitor,
 
 
 @pytest.mark.both_engines
-def test_cancelled_joint_day_stays_on_the_desk_until_its_host_has_a_party_day(visitor, todo):
+def test_cancelled_joint_day_stays_on_the_dashboard_until_its_host_has_a_party_day(visitor, todo):
     own = published("东二", DAY)
     joint = published("东一", DAY, audience=["东一", "东二"], co_holders=[unit("东二")])
     cancel_event(published("东一", later(DAY, months=1)), "自己取消的")

@@ -8,7 +8,7 @@ from flask import Blueprint
 
 from tests.conventions.sources import MODULES, name_of, parsed
 from xiqiao.app import create_app
-from xiqiao.core import desk
+from xiqiao.core import dashboard
 from xiqiao.core.storage import undo
 from xiqiao.meetings.attendance.arrivals import closed_head_counts, marks_without_arrival
 
@@ -36,7 +36,10 @@ def test_no_module_registers_anything_at_import_time():
 def test_creating_a_second_app_does_not_duplicate_todo_sources_or_undo_guards(app):
     create_app(app.config["SETTINGS"])
     modules = [vars(module) for name, module in sys.modules.items() if name.startswith("xiqiao.")]
-    for name, registered in (("TODO_SOURCES", desk._sources), ("UNDO_GUARDS", [query for _, query in undo._guards])):
+    for name, registered in (
+        ("TODO_SOURCES", dashboard._sources),
+        ("UNDO_GUARDS", [query for _, query in undo._guards]),
+    ):
         declared = {entry for module in modules for entry in module.get(name, ())}
         if name == "UNDO_GUARDS":  # these two join relationships, so they are built after all models are loaded
             declared |= {marks_without_arrival(), closed_head_counts()}

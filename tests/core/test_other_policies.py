@@ -1,4 +1,4 @@
-"""The rules of the small packages: log, rule rows, desk and suggestions, system, cards. Each cell by hand."""
+"""The rules of the small packages: log, rule rows, dashboard and suggestions, system, cards. Each cell by hand."""
 
 from importlib import import_module
 from pathlib import Path
@@ -21,7 +21,7 @@ undo_own_act@just-done       o    o   o    o  o   o   o     o  o     o   o   o  
 read_rules                   o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
 change_rule@office-rule      .    o   .    .  .   .   .     .  .     .   .   .    .  .    .
 change_rule@security-rule    .    .   .    .  o   .   .     .  .     .   .   .    .  .    .
-open_desk                    o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
+open_dashboard               o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
 read_manuals                 o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
 search                       o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
 make_suggestion              o    o   o    o  o   o   o     o  o     o   o   o    o  o    o

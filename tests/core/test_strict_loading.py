@@ -16,7 +16,7 @@ import sys
 from pathlib import Path
 from sqlalchemy import text
 from xiqiao import Settings, create_app
-from xiqiao.core import desk
+from xiqiao.core import dashboard
 from xiqiao.core.db import db
 
 # Only now, since importing the tests sets XIQIAO_STRICT.
@@ -35,7 +35,7 @@ before = {}
 for login, visitor in visitors.items():
     visitor.sign_in_as(login)
     before[login] = links(visitor.open("/"))
-desk._sources.insert(0, desk.TodoSource(lambda _: db.session.execute(text("SELECT missing_column"))))
+dashboard._sources.insert(0, dashboard.TodoSource(lambda _: db.session.execute(text("SELECT missing_column"))))
 for login, visitor in visitors.items():
     page = visitor.open("/")
     assert "有些待办没有读出来" in page and "暂无待办" not in page, login
@@ -51,7 +51,7 @@ def test_forgotten_relationship_raises_in_tests(context):
 
 @pytest.mark.both_engines
 @pytest.mark.own_app
-def test_server_loads_a_forgotten_relationship_and_shows_the_desk_after_an_sql_error(settings):
+def test_server_loads_a_forgotten_relationship_and_shows_the_dashboard_after_an_sql_error(settings):
     environment = os.environ | {"XIQIAO_DEVELOPMENT": "false", "PYTHONUTF8": "1"}
     del environment["XIQIAO_STRICT"]
     command = [sys.executable, "-", settings.instance, settings.database_url]

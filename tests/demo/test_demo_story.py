@@ -76,7 +76,7 @@ def check_story(settings):
             late = select(Matter.title).where(Matter.due_on < today())
             assert set(db.session.scalars(late)) <= {"村心篮球场的井盖松了"}, "during 春节 it is still in time"
         people = {character.login: signed_in(app, character.login) for character in CAST}
-        check_desks(people)
+        check_dashboards(people)
         check_member(people["hebo"], people["feng"])
         check_clerk(people["feng"])
         check_judge_and_office(people["gu"], people["zhou"])
@@ -168,28 +168,30 @@ def check_calendar():
     assert any("七一" in event.title and event.day >= today() for event in events)
 
 
-def check_desks(people):
+def check_dashboards(people):
     """Nothing is overdue but one 微实事, and the office has a few tasks: in January also last year's 工作手册."""
     for login, visitor in people.items():
         words = visitor.open("/").words
         assert words.count("已逾期") <= any(line in words for line in ("井盖松了", "件事项待您办理")), (
             f"{login}: {words}"
         )
-    office_desk = people["zhou"].open("/").words
-    assert int(re.search(r"有 (\d+) 项待办", office_desk)[1]) <= 5 + ("工作手册" in office_desk), office_desk
+    office_dashboard = people["zhou"].open("/").words
+    assert int(re.search(r"有 (\d+) 项待办", office_dashboard)[1]) <= 5 + ("工作手册" in office_dashboard), (
+        office_dashboard
+    )
 
 
 def check_member(member, clerk):
-    desk = member.open(member.open(JOB, 303).location)
+    dashboard = member.open(member.open(JOB, 303).location)
     theme, month = re.search(
-        r"下一次活动 .{0,20}主题党日 \d+月主题：(\S+) (?:本次主题：\S+ )?(\d+)月", desk.words
+        r"下一次活动 .{0,20}主题党日 \d+月主题：(\S+) (?:本次主题：\S+ )?(\d+)月", dashboard.words
     ).groups()
     assert theme == rows_of("party_days")[int(month) - 1]["title"]
-    action = next(form["action"] for form in desk.document.forms if "/reply" in form["action"])
-    assert "按“参加”或“请假”" in desk.html
-    member.open("/demonstration/hint?page=home.desk", 204)
-    member.submit(desk, action, status=303, answer="attend")
-    assert "下一步请点上面的“评委”" in member.open("/demonstration/hint?page=home.desk").html
+    action = next(form["action"] for form in dashboard.document.forms if "/reply" in form["action"])
+    assert "按“参加”或“请假”" in dashboard.html
+    member.open("/demonstration/hint?page=home.dashboard", 204)
+    member.submit(dashboard, action, status=303, answer="attend")
+    assert "下一步请点上面的“评委”" in member.open("/demonstration/hint?page=home.dashboard").html
     assert "按“参加”或“请假”" not in member.open("/").html
     replies = clerk.open(action.removesuffix("/reply") + "/replies").words
     assert all(row in replies for row in ("2 参加 1 请假", "何炳坤 参加", "罗耀祥 参加", "黄国权 请假"))

@@ -17,7 +17,7 @@ from xiqiao.resources.models import Place, PlaceKind
 
 
 def current_and_old(browser):
-    """Return the desk's HTML above and below the heading of the old work."""
+    """Return the dashboard's HTML above and below the heading of the old work."""
     current, _, old = browser.open("/").html.partition("<h3>逾期超过 30 天</h3>")
     return current, old
 
@@ -48,7 +48,7 @@ def test_old_tasks_share_a_line_and_mixed_lines_stay_among_current_work(visitor,
 
 
 @pytest.mark.both_engines
-def test_old_matters_keep_their_number_on_the_desks_of_village_and_office(visitor, in_db):
+def test_old_matters_keep_their_number_on_the_dashboards_of_village_and_office(visitor, in_db):
     with in_db:
         for age in (400, 31):
             accepted(reported(), title=f"灯{age}").due_on = ago(age)

@@ -1,4 +1,4 @@
-"""下一次活动 is a member's own next event, and the desk says how the member stands at events with sign-up."""
+"""下一次活动 is a member's own next event, and the dashboard says how the member stands at events with sign-up."""
 
 import pytest
 
@@ -12,9 +12,9 @@ from xiqiao.calendar.models import Audience, Event, NoticeKind, Theme
 from xiqiao.calendar.reminders.queries import Notice, notices_for
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import now
-from xiqiao.home.desk_panels import coming_lines, event_panels
-from xiqiao.home.desk_rows import coming_heading
-from xiqiao.home.next_event import choose_next_line, desk_answers
+from xiqiao.home.dashboard_panels import coming_lines, event_panels
+from xiqiao.home.dashboard_rows import coming_heading
+from xiqiao.home.next_event import choose_next_line, dashboard_answers
 
 VOLUNTARY = {"audience_kind": Audience.OPEN, "capacity": 1}
 #: Fields of each kind of line. A placeless line differs only in that its id is passed as such.
@@ -61,12 +61,12 @@ def test_list_is_headed_as_following_only_if_nothing_precedes_the_panel(days, cl
     assert coming_heading([line_of(1, days, clock), line_of(2, 9)], line_of(3, 5)) == heading
 
 
-def desk(login="hebo"):
+def dashboard(login="hebo"):
     """Return the title in the panel, and the labels by title."""
     person = account(login)
     viewer = viewer_of(person)
     agenda, news = coming_lines(person, viewer, now()), notices_for(viewer, person.id, now())
-    labels = desk_answers(person, agenda, news, now()).placeless
+    labels = dashboard_answers(person, agenda, news, now()).placeless
     next_line = event_panels(person, agenda, news, now()).next_line
     return next_line and next_line.title, {
         line.title: labels[line.event_id] for line in agenda if line.event_id in labels
@@ -78,7 +78,7 @@ def test_five_voluntary_events_are_all_labelled_and_the_first_keeps_the_panel(co
     for days, title in enumerate("甲乙丙丁戊", 1):
         published(day=soon(days), title=title, **VOLUNTARY)
     published(day=soon(9), title="党日")
-    assert desk() == ("甲", dict.fromkeys("甲乙丙丁戊", "自愿报名"))
+    assert dashboard() == ("甲", dict.fromkeys("甲乙丙丁戊", "自愿报名"))
 
 
 def test_place_returns_with_the_event_and_a_cancelled_event_has_no_label(context):
@@ -87,19 +87,19 @@ def test_place_returns_with_the_event_and_a_cancelled_event_has_no_label(context
     event = published(day=soon(3), title="植树", **VOLUNTARY)
     enter(event, "何炳坤")
     put_off(event, soon(4))
-    assert desk() == ("党日", {"植树": "要重新报名"})
+    assert dashboard() == ("党日", {"植树": "要重新报名"})
     put_off(event, soon(3))
-    assert desk() == ("植树", {})
+    assert dashboard() == ("植树", {})
     leave(event, "何炳坤")
     cancel_event(event, "台风")
-    assert desk() == ("党日", {})
+    assert dashboard() == ("党日", {})
 
 
 def test_change_has_no_label_if_the_members_branch_left_the_event(context):
     event = published(day=soon(3), **VOLUNTARY)
     for is_withdrawal, labels in ((False, {event.id: "自愿报名"}), (True, {})):
         notice = Notice(NoticeKind.CANCELLED, "", event, "", now(), is_pressing=True, is_withdrawal=is_withdrawal)
-        assert desk_answers(account("hebo"), [], [notice], now()).placeless == labels
+        assert dashboard_answers(account("hebo"), [], [notice], now()).placeless == labels
 
 
 def test_talk_has_no_label_for_its_lecturer_alone(context):
@@ -108,7 +108,7 @@ def test_talk_has_no_label_for_its_lecturer_alone(context):
     talk = published(day=soon(3), title="讲座", lecturer=lecturer_named("何炳坤"), **VOLUNTARY)
     enter(talk, "冯月好")
     enter(talk, "何炳坤")
-    assert [desk(login) for login in ("hebo", "mai")] == [("讲座", {}), ("党日", {"讲座": "自愿报名"})]
+    assert [dashboard(login) for login in ("hebo", "mai")] == [("讲座", {}), ("党日", {"讲座": "自愿报名"})]
 
 
 def test_answers_take_one_statement_and_one_more_for_each_queue(context, statements):
@@ -116,7 +116,7 @@ def test_answers_take_one_statement_and_one_more_for_each_queue(context, stateme
         person = account("hebo")
         agenda = coming_lines(person, viewer_of(person), now())
         with statements() as queries:
-            desk_answers(person, agenda, [], now())
+            dashboard_answers(person, agenda, [], now())
         return len(queries)
 
     hush()

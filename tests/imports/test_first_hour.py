@@ -36,7 +36,7 @@ def new_app():
         yield app
 
 
-def test_desk_of_a_new_installation_guides_the_clerk_through_the_first_imports(new_app):
+def test_dashboard_of_a_new_installation_guides_the_clerk_through_the_first_imports(new_app):
     zhou, administrator = Visitor(new_app), Visitor(new_app)
     administrator.sign_in_as("xitong")
     page = administrator.open("/")

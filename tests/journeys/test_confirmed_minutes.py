@@ -16,7 +16,7 @@ from xiqiao.members.models import PostKind
 
 
 def begin(clerk, text, kind):
-    """Go from the desk to the questions, in four clicks."""
+    """Go from the dashboard to the questions, in four clicks."""
     clerk.open("/").follow("记录会议", within="#main")
     clerk.arrives("记录会议")
     clerk.field("原文").fill(text)

@@ -134,7 +134,7 @@ def test_sheet_warns_of_missing_marks_and_adds_an_early_reason_to_its_mark(judge
     assert saved_marks(judge) == [("C", f"{REASON}、不规范")]
 
 
-def test_desk_keeps_the_marks_for_offline_use_and_sign_out_leaves_none(judge, saved_elsewhere):
+def test_dashboard_keeps_the_marks_for_offline_use_and_sign_out_leaves_none(judge, saved_elsewhere):
     judge.open("/").comes_true(HAS_REASON)
     judge.page.wait_for_load_state("networkidle")
     with judge.without_network():

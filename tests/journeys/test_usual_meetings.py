@@ -107,7 +107,7 @@ def test_a_meeting_with_an_absence_a_vote_and_a_task_is_recorded_on_one_page(wal
 
 def test_record_can_be_created_from_pasted_minutes_and_photographs(walker, house):
     with house.app.app_context():
-        earlier = update(Event).where(Event.day < today())  # the desk asks for this record alone
+        earlier = update(Event).where(Event.day < today())  # the dashboard asks for this record alone
         db.session.execute(earlier.values(state=EventState.DRAFT, published_at=None))
         published("东一", ago(1), kinds=("members_meeting",), title="议事", starts="19:30", ends="21:00")
     feng = walker("feng").open("/")

@@ -9,14 +9,14 @@ REASON = "半年没有交思想汇报"
 TALLIES = "/meetings/1/assessments"
 
 
-def test_reason_of_a_record_with_criticism_stays_off_the_desk_of_the_village(visitor, in_db):
+def test_reason_of_a_record_with_criticism_stays_off_the_dashboard_of_the_village(visitor, in_db):
     in_db(lambda: confirm(ready("东二")))
     with in_db:
         meeting = loaded(1)
         reopen(meeting, REASON)
         meeting.sitting.items[-1].is_criticism = True
-    desk = visitor("liang").open("/")
-    assert ("重新打开：" in desk, REASON in desk) == (True, False)
+    dashboard = visitor("liang").open("/")
+    assert ("重新打开：" in dashboard, REASON in dashboard) == (True, False)
 
 
 def test_page_of_the_tallies_hides_closed_minutes_from_the_village(visitor, in_db):

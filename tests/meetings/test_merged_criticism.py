@@ -73,7 +73,7 @@ def test_criticism_that_another_group_finished_stays_closed_to_the_receiver(rece
     assert reads_and_finds(receiver) == (False, False)
 
 
-def test_receivers_desk_does_not_lead_to_a_signature_that_she_may_not_register(receiver, lin, in_db):
+def test_receivers_dashboard_does_not_lead_to_a_signature_that_she_may_not_register(receiver, lin, in_db):
     in_db(lambda: record("第一小组"))
     in_db(lambda: merge(2))
     in_db(lambda: reopen(loaded(1), "更正"))

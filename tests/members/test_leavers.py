@@ -28,8 +28,8 @@ def test_leaver_is_asked_only_to_events_of_her_estate(visitor, in_db):
             short: published(short, soon(3), wants_reply=True, title=f"{short}的党日").id for short in ("东一", ESTATE)
         }
     hebo = visitor("hebo")
-    desk = hebo.open("/")
-    assert [f"{short}的党日" in desk for short in events] == [False, True]
+    dashboard = hebo.open("/")
+    assert [f"{short}的党日" in dashboard for short in events] == [False, True]
     pages = [hebo.client.get(f"/calendar/events/{event_id}").text for event_id in events.values()]
     assert ["请假" in page for page in pages] == [False, True]
     assert ["东一" in visitor(login).open("/more").words for login in ("hebo", "mai")] == [False, True]

@@ -1,4 +1,4 @@
-"""需要办理 on the page of a unit, and the terms that desks announce."""
+"""需要办理 on the page of a unit, and the terms that dashboards announce."""
 
 import re
 from datetime import date

@@ -223,7 +223,7 @@ def test_nightly_cleanup_keeps_recent_rows_and_those_that_need_attention(context
     assert count_of(Entry) == entries
 
 
-def test_nightly_problems_appear_on_the_admin_desk_but_chat_messages_omit_the_details(in_db, visitor, monkeypatch):
+def test_nightly_problems_appear_on_the_admin_dashboard_but_chat_messages_omit_the_details(in_db, visitor, monkeypatch):
     findings = [DoctorFinding(level, "磁盘", "/var/lib/xiqiao 快满了。") for level in ("bad", "warn")]
     monkeypatch.setattr(night, "examine", lambda: findings)
     for _ in range(2):

@@ -26,7 +26,7 @@ def test_system_page_hides_the_audit_log_head_while_judges_are_scoring(visitor, 
     assert f"{backup.manifest['head']['seq']}</span>" in visitor("axi").open("/system")
 
 
-def test_failed_job_stays_on_the_desk_until_it_is_dismissed(visitor, in_db):
+def test_failed_job_stays_on_the_dashboard_until_it_is_dismissed(visitor, in_db):
     with in_db:
         hold_lock("a worker", now())
         job = queue_job("nightly", now())
@@ -46,7 +46,7 @@ def test_every_job_kind_has_a_display_name():
     assert handlers.keys() == JOB_NAMES.keys()
 
 
-def test_admin_desk_and_import_page_warn_if_no_worker_is_running(visitor, in_db):
+def test_admin_dashboard_and_import_page_warn_if_no_worker_is_running(visitor, in_db):
     with in_db:
         batch = Batch(
             kind="members", name="名册.xlsx", digest="x", day=today(), by_id=1, by_name="周", received_at=now()

@@ -1,4 +1,4 @@
-"""Everybody's desk opens while a clerk's unfinished records pile up over three months."""
+"""Everybody's dashboard opens while a clerk's unfinished records pile up over three months."""
 
 from datetime import datetime
 
@@ -61,8 +61,8 @@ def record(clerk, day):
     clerk.click("记入", "都没有")
 
 
-def read_desks(people):
-    """Return the text of each desk. A cached result would hide what its queries do to rows that are loaded."""
+def read_dashboards(people):
+    """Return the text of each dashboard. A cached result would hide what its queries do to rows that are loaded."""
     for person in people:
         cache.results.clear()
         person.open(INTRANET)
@@ -70,28 +70,28 @@ def read_desks(people):
     return [person.text for person in people]
 
 
-def test_desks_open_while_unfinished_records_pile_up(town):
+def test_dashboards_open_while_unfinished_records_pile_up(town):
     operations.install(town)
     village.enter_village(town)
     village.open_account(town)
     open_branch_accounts(town)
     people = [*map(town.signed_in, READERS)]
     event_urls = [plan(people[0], f"{YEAR}年{month}月{day}日") for month, day, _ in MEETINGS]
-    read_desks(people)
+    read_dashboards(people)
     for event_url, (month, day, last_button) in zip(event_urls, MEETINGS, strict=True):
         with town.part("a meeting", month=month, day=day, hour=17):
             people = [*map(town.signed_in, READERS)]
             clerk = Person(town, people[0].client)  # a second tab, which stays on the record
             clerk.open(event_url)
             record(clerk, f"{YEAR}年{month}月{day}日")
-            desks = read_desks(people)
+            dashboards = read_dashboards(people)
             if last_button:
                 clerk.click(last_button)
-                desks = read_desks(people)
-    clerks_desk, secretarys_desk, *_ = desks
-    current_work, old_work = clerks_desk.split("逾期超过 30 天")
+                dashboards = read_dashboards(people)
+    clerks_dashboard, secretarys_dashboard, *_ = dashboards
+    current_work, old_work = clerks_dashboard.split("逾期超过 30 天")
     assert "记录未完成" in current_work
     assert f"{SECRETARY}还没有确认" in current_work  # the chair is late with the submitted one
     assert "2 份会议记录待签字" in old_work
-    assert "2 份会议记录待签字" in secretarys_desk
-    assert "请确认会议记录" in secretarys_desk
+    assert "2 份会议记录待签字" in secretarys_dashboard
+    assert "请确认会议记录" in secretarys_dashboard

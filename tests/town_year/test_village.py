@@ -21,7 +21,7 @@ def town(tmp_path, monkeypatch):
 
 
 def clicks_of(town, job, *, month, day):
-    """Do a job from her desk, and count its clicks, including those into fields."""
+    """Do a job from her dashboard, and count its clicks, including those into fields."""
     with town.part(job.__name__, month=month, day=day):
         organiser = town.signed_in(village.ORGANISER)
         town.clicks = 0
@@ -42,8 +42,8 @@ def test_one_account_serves_eight_branches(town):
         village.register_signatures: 9,
     }
     assert sum(clicks_of(town, job, month=11, day=day) for job, day in days.items()) <= 136
-    desk = town.signed_in(village.ORGANISER).text
-    assert [words for words in ("未记录", "未完成", "待签字", "通知和签到") if words in desk] == []
+    dashboard = town.signed_in(village.ORGANISER).text
+    assert [words for words in ("未记录", "未完成", "待签字", "通知和签到") if words in dashboard] == []
 
     assert clicks_of(town, village.arrange_common_day, month=12, day=1) <= 17
     organiser = town.signed_in(village.ORGANISER)

@@ -20,7 +20,7 @@ def undo(act_id: int) -> Response:
         abort(404)
     require("undo_own_act", act)
     name = name_of(act)
-    back = url_for("home.desk"), "工作台"
+    back = url_for("home.dashboard"), "工作台"
     if request.method == "POST" and (uses := later_uses(act)):
         return render_page("audit/undo_refused.html", 422, uses=uses, back=back)
     return form_view(

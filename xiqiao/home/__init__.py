@@ -1,5 +1,5 @@
 """我的工作台, and the other pages that combine all features.
 
-`desk` collects the lines that the features register, and `town/lines` those of 全镇概览. `handovers` is 交接,
+`dashboard` collects the lines that the features register, and `town/lines` those of 全镇概览. `handovers` is 交接,
 `suggestions` is 意见建议, and `navigation` has the links of every page.
 """

@@ -16,8 +16,8 @@ from xiqiao.resources.models import Lecturer
 
 
 @dataclass(frozen=True)
-class DeskAnswers:
-    """A member's replies and sign-ups on the desk, by event id."""
+class DashboardAnswers:
+    """A member's replies and sign-ups on the dashboard, by event id."""
 
     replies: Mapping[int, OwnReply] = field(default_factory=dict)
     #: Labels of the events with sign-up at which the member neither has a place nor speaks.
@@ -35,14 +35,18 @@ def _is_certain(line: AgendaLine) -> bool:
     return line.event is not None and not (line.is_cancelled or line.has_open_day)
 
 
-def desk_answers(account: Account, agenda: Sequence[AgendaLine], news: Sequence[Notice], at: datetime) -> DeskAnswers:
+def dashboard_answers(
+    account: Account, agenda: Sequence[AgendaLine], news: Sequence[Notice], at: datetime
+) -> DashboardAnswers:
     """Read the member's answers, and label the events at which the member has no place."""
     member_id = account.member_id or 0
     events = _events_with_answers(agenda, news)
     replies = own_replies(events, member_id, at)
     labels = {event_id: reply.missing_place for event_id, reply in replies.items() if reply.missing_place}
     talk_ids = _own_talk_ids([event for event in events if event.id in labels], member_id)
-    return DeskAnswers(replies, {event_id: label for event_id, label in labels.items() if event_id not in talk_ids})
+    return DashboardAnswers(
+        replies, {event_id: label for event_id, label in labels.items() if event_id not in talk_ids}
+    )
 
 
 def _events_with_answers(agenda: Sequence[AgendaLine], news: Sequence[Notice]) -> list[Event]:

@@ -30,7 +30,7 @@ CERTIFICATE_FAULT_WITHIN = timedelta(days=7)
 LONGEST_BACKUP_AGE = timedelta(days=2)
 #: Time after a new key for which the doctor reminds people to issue cards again.
 NEW_KEY_REMINDER_TIME = timedelta(days=30)
-#: Time for which the desks tell of a restore.
+#: Time for which the dashboards tell of a restore.
 RESTORE_REMINDER_TIME = timedelta(days=7)
 #: Time for which 系统状态 names an attachment that was put back from a backup.
 MENDED_SHOWN = timedelta(days=30)

@@ -37,16 +37,16 @@ def test_station_displaced_from_the_quota_is_notified_of_its_amended_star(in_db,
     with in_db:
         amendment = prepare_amendment(loaded(1), {1: "异议成立", 2: "名额已满"}, MINUTE, today(), **office())
         confirm_amendment(amendment, **office("wu"))
-    desk = jie.open("/")
-    assert "星级有更正：西一服务站" in desk
-    assert "更正为四星" in desk
-    assert "东一服务站" not in desk
+    dashboard = jie.open("/")
+    assert "星级有更正：西一服务站" in dashboard
+    assert "更正为四星" in dashboard
+    assert "东一服务站" not in dashboard
     page = jie.open("/stations/2/star")
     assert "由五星更正为四星。理由：名额已满" in page
     assert "等更正公告" not in page
 
 
-def test_desk_reports_a_changed_star_only_if_it_changed_after_signing(in_db, visitor):
+def test_dashboard_reports_a_changed_star_only_if_it_changed_after_signing(in_db, visitor):
     def decide(star):
         decide_star(loaded_station(1), star, reason="复议", minute=MINUTE, **office())
 

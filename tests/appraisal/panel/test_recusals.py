@@ -23,7 +23,7 @@ from tests.appraisal.rounds.helpers import (
 )
 from tests.members.people import enrol
 from tests.support.cast import person, unit
-from xiqiao.appraisal.desk_queries import undecided_recusals
+from xiqiao.appraisal.dashboard_queries import undecided_recusals
 from xiqiao.appraisal.models import Judge, Station, StationState
 from xiqiao.appraisal.panel.actions import dismiss_judge
 from xiqiao.appraisal.panel.models import Recusal, RecusalKind, RecusalState

@@ -49,9 +49,9 @@ def test_office_is_asked_to_review_for_a_village_without_accounts(lin, in_db):
         applying("东一", "西一", state=StationState.APPLIED)
         secretary = account("jie")
         secretary.disabled_at, secretary.disabled_reason = now(), "调离"
-    desk = lin.open("/")
-    assert "请代村（社区）审核西一服务站的申报" in desk
-    assert 'href="/rounds/1?review=1"' in desk.html
+    dashboard = lin.open("/")
+    assert "请代村（社区）审核西一服务站的申报" in dashboard
+    assert 'href="/rounds/1?review=1"' in dashboard.html
     page = lin.open("/rounds/1?review=1")
     assert "<details open>" in page.html
     assert "<details open>" not in lin.open("/rounds/1").html
@@ -69,12 +69,12 @@ def test_village_clerk_sees_the_unsent_and_returned_applications_of_her_branches
     in_db(lambda: give_role(Role.RECORDER, "樵东村"))
     for act in ("apply", "return"):
         lin.post("/stations/2/moves", act=act, opinion="请补材料", status=303)
-    desk = visitor("hebo").open("/")
-    assert "申报未提交：东一服务站" in desk
-    assert "申报退回补正：东二服务站" in desk
-    assert "西一服务站" not in desk
-    desk = visitor("liang").open("/")
-    assert ("申报未提交" in desk, "申报退回补正" in desk) == (False, True), "only 东一 has a clerk of its own"
+    dashboard = visitor("hebo").open("/")
+    assert "申报未提交：东一服务站" in dashboard
+    assert "申报退回补正：东二服务站" in dashboard
+    assert "西一服务站" not in dashboard
+    dashboard = visitor("liang").open("/")
+    assert ("申报未提交" in dashboard, "申报退回补正" in dashboard) == (False, True), "only 东一 has a clerk of its own"
 
 
 @pytest.mark.parametrize("is_briefed", [False, True])

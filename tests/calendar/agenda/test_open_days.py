@@ -33,12 +33,12 @@ def criteria(scope=Scope.MINE):
     return AgendaCriteria(viewer_of(person("mai")), scope, day(10, 25), day(12, 24))
 
 
-def on_desk(scope=Scope.MINE, count=5):
+def on_dashboard(scope=Scope.MINE, count=5):
     return [line.title for line in next_lines(criteria(scope), now(), count)]
 
 
 @pytest.mark.both_engines
-def test_desk_month_and_list_sort_open_days_by_the_end_of_their_periods(visitor):
+def test_dashboard_month_and_list_sort_open_days_by_the_end_of_their_periods(visitor):
     for _ in range(5):
         open_day("东一", day(7, 1), day(12, 31), title="〈下半年〉")
     open_day("东一", day(11, 1), day(11, 30), title="〈11月〉")
@@ -56,20 +56,20 @@ def test_desk_month_and_list_sort_open_days_by_the_end_of_their_periods(visitor)
     assert titles("/calendar") == ["10月下旬", "11月6日", "11月20日", "11月", *fixed_in_december, *["下半年"] * 5]
 
 
-def test_desk_labels_an_open_day_with_the_last_month_of_its_period(visitor):
+def test_dashboard_labels_an_open_day_with_the_last_month_of_its_period(visitor):
     open_day("东一", day(7, 1), day(12, 31), title="下半年")
     assert "12月 待定 下半年 7月至12月，日子待定" in visitor("mai").open("/").words
 
 
 @pytest.mark.parametrize(("reason", "link"), [("住院", "原因已保存"), ("", "写请假原因")])
-def test_desk_says_whether_a_reason_is_saved_without_its_words(reason, link, visitor):
+def test_dashboard_says_whether_a_reason_is_saved_without_its_words(reason, link, visitor):
     event = published("东一", day(11, 6), wants_reply=True)
     excuse(event, "麦小苗", reason)
     db.session.commit()
     mai = visitor("mai")
-    desk = mai.open("/")
-    part = mai.submit(desk, f"/calendar/events/{event.id}/reply", htmx=True, status=200, answer="excused")
-    assert [re.findall("原因已保存|写请假原因|住院", page.html) for page in (desk, part)] == [[link], [link]]
+    dashboard = mai.open("/")
+    part = mai.submit(dashboard, f"/calendar/events/{event.id}/reply", htmx=True, status=200, answer="excused")
+    assert [re.findall("原因已保存|写请假原因|住院", page.html) for page in (dashboard, part)] == [[link], [link]]
 
 
 @pytest.mark.parametrize("scope", [Scope.MINE, Scope.TOWN])
@@ -78,13 +78,13 @@ def test_nothing_pushes_the_next_certain_day_off_a_short_list(scope):
     for number in (26, 27):
         open_day("西樵镇", day(10, 1), day(10, number), title="待定")
     published("西樵镇", day(11, 6), title="党日")
-    assert on_desk(scope, 2) == ["党日", "待定"]
+    assert on_dashboard(scope, 2) == ["党日", "待定"]
     for number in (28, 29):
         cancel_event(published("西樵镇", day(10, number), title="取消"), "台风")
-    assert on_desk(scope, 2) == ["取消", "党日"]
+    assert on_dashboard(scope, 2) == ["取消", "党日"]
     for _ in range(2):
         published("西樵镇", day(10, 1), ends_at=at(day(12, 1)), title="展览")
-    assert on_desk(scope, 2) == ["展览", "党日"]
+    assert on_dashboard(scope, 2) == ["展览", "党日"]
 
 
 @pytest.mark.both_engines
@@ -93,7 +93,7 @@ def test_gathered_open_days_count_by_the_period_that_ends_first():
         open_day(branch, day(10, 1), until, title="党课")
     for month, number in ((11, 6), (11, 20), (12, 4)):
         published("西樵镇", day(month, number), title=f"{month}月{number}日")
-    assert on_desk(Scope.TOWN) == ["11月6日", "11月20日", "党课", "12月4日"]
+    assert on_dashboard(Scope.TOWN) == ["11月6日", "11月20日", "党课", "12月4日"]
 
 
 def test_open_days_push_no_certain_day_to_the_next_page():

@@ -87,7 +87,7 @@ def test_passed_deadline_explains_the_missing_buttons_once(card, pages_of, visit
     if has_replied:
         answer(event, "何炳坤")
     event.reply_until = now()
-    pages = pages_of(event) | {"list": visitor().open(card), "desk": visitor("hebo").open("/")}
+    pages = pages_of(event) | {"list": visitor().open(card), "dashboard": visitor("hebo").open("/")}
     del pages["text"], pages["clerk"]  # both hold the notice to copy
     if has_replied:  # a second line would push the next event's buttons off the screen
         assert "截止" not in pages.pop("list").words

@@ -143,7 +143,7 @@ def test_call_for_artworks_is_listed_only_if_its_event_is_published_and_visible(
     ]
 
 
-def test_desk_shows_a_reminder_to_choose_artworks_for_30_days_after_the_deadline(person, todo):
+def test_dashboard_shows_a_reminder_to_choose_artworks_for_30_days_after_the_deadline(person, todo):
     hebo, (event, _empty) = person("hebo"), (published(title="诗会", artworks_until=soon(-1)) for _ in range(2))
     first, _ = (send_artwork(event, None, **POEM, by=hebo, at=now(), today=soon(-1)) for _ in range(2))
     line = ("作品征集已截止：诗会", near_day_text(event), f"/calendar/events/{event.id}#artworks", event.day)

@@ -86,7 +86,7 @@ def test_place_that_follows_a_closing_replaces_its_notice(series, hall):
     assert ("地点待定 → 祠堂" in event_text(first), "地点待定 → 村服务站" in event_text(second)) == (True, True)
 
 
-def test_desk_asks_for_the_place_of_a_near_event_that_has_none(series, hall, todo):
+def test_dashboard_asks_for_the_place_of_a_near_event_that_has_none(series, hall, todo):
     event = events_of(series, "东一")[0]
     with time_machine.travel(at(eve(event.day))):
         assert todo("feng", "地点待定") == []

@@ -74,7 +74,7 @@ def test_reply_list_shows_the_reply_and_arrival_of_a_member_in_one_row(visitor):
     assert "李丽华 请假（住院），已到" in feng.open(f"/calendar/events/{key}/replies").words
 
 
-def test_changed_event_is_labelled_as_changed_on_the_desk_and_in_its_notice(visitor):
+def test_changed_event_is_labelled_as_changed_on_the_dashboard_and_in_its_notice(visitor):
     event = published()
     key = event.id
     edit(event, place_words="祠堂")
@@ -95,7 +95,7 @@ def test_event_form_refuses_invitees_and_capacity_if_the_audience_is_a_whole_uni
     assert ("请改成“受邀人员”" in page, "可以限名额" in page) == (True, True)
 
 
-def test_desk_shows_the_new_place_of_an_event_even_to_the_clerk_who_changed_it(visitor):
+def test_dashboard_shows_the_new_place_of_an_event_even_to_the_clerk_who_changed_it(visitor):
     key, feng = published(day=soon(1)).id, visitor("feng")
     assert "地点已改" not in feng.open("/")
     edit(loaded(key), place_words="祠堂", by=account("feng"))

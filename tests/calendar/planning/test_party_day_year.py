@@ -114,7 +114,7 @@ def test_extra_party_day_of_the_town_moves_without_a_warning(series, visitor):
     assert loaded(key).day == EARLY
 
 
-def test_desk_of_the_office_names_a_month_that_lost_all_party_days(series, visitor):
+def test_dashboard_of_the_office_names_a_month_that_lost_all_party_days(series, visitor):
     first, *others = days_of(series, 2)
     for event in others:
         put_off(event, EARLY)

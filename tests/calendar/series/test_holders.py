@@ -166,7 +166,7 @@ def test_replacing_the_default_hall_is_announced_as_a_single_place_change(office
     assert "，地点 桥头党群服务站 → 河口党群服务站。" in office.open(f"{path}/text").words
 
 
-def test_the_desk_names_a_branch_without_a_party_day(office, in_db):
+def test_the_dashboard_names_a_branch_without_a_party_day(office, in_db):
     bring(office, roster("龙启明 柳塘新村党支部"))
     with in_db:
         assert next_party_day(today()).unplanned == []

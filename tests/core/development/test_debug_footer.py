@@ -25,7 +25,7 @@ def test_debug_footer_shows_the_view_and_its_template_and_permissions(in_develop
     assert "def index" in "".join((ROOT / file).read_text("utf-8").splitlines()[int(line) - 1 : int(line) + 1])
     assert "templates/rulebook/index.html" in footer
     assert "权限：read_rules；菜单和按钮：" in footer
-    assert footer.count("read_rules") == footer.count("open_desk") == 1
+    assert footer.count("read_rules") == footer.count("open_dashboard") == 1
     assert page.html.rstrip().endswith("</html>")
     part = wen.client.get("/rules", headers=HTMX)
     assert part.headers["X-Made-By"].startswith(f"{file}:{line} templates/rulebook/index.html ")

@@ -78,7 +78,7 @@ def test_deletion_blocked_by_a_foreign_key_is_logged_and_returns_409_without_a_s
         db.session.delete(member("何炳坤"))  # fails at the commit
         flash_message("已删除。")
         offer_undo("撤回删除", "/undo")
-        return redirect_to("home.desk")
+        return redirect_to("home.dashboard")
 
     feng = visitor("feng")
     with feng.client.session_transaction() as cookie:
@@ -182,7 +182,7 @@ def test_error_page_text_matches_the_kind_of_refusal(app):
 
 def test_permission_check_denies_anonymous_users_and_explains_a_denial(app, person):
     with app.test_request_context():
-        assert not may("open_desk")
+        assert not may("open_dashboard")
     assert verdict("open_account", person("hebo")).reason == "账号由系统管理员开通。"
 
 

@@ -79,7 +79,7 @@ def test_postgresql_jit_is_off(context):
 def test_request_commits_only_if_it_checked_a_permission_and_succeeded(app, visitor, in_db):
     @app.post("/rename/<int:status>")
     def rename(status):
-        (may if status == 200 else require)("open_desk")
+        (may if status == 200 else require)("open_dashboard")
         account("feng").name = str(status)
         return "", status
 

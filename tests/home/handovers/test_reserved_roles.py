@@ -32,9 +32,9 @@ def activate_with_slip(login, issuer="lin"):
 def test_manager_confirms_and_withdraws_only_handovers_of_local_roles(lin, in_db):
     with in_db:
         hers, other = (f"/handovers/{sent_for(*logins).id}" for logins in (("feng", "mai"), ("wen", "gu")))
-    desk = lin.open("/")
-    assert "请确认冯月好的交接" in desk
-    assert "请确认温家兴的交接" not in desk
+    dashboard = lin.open("/")
+    assert "请确认冯月好的交接" in dashboard
+    assert "请确认温家兴的交接" not in dashboard
     lin.post(f"{other}/confirmation", status=403)
     lin.fill_in(hers, f"{hers}/confirmation")
     assert in_db(lambda: (roles_of("feng"), roles_of("mai"))) == (set(), {"支部文书（东一）"})

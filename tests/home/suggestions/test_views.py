@@ -1,4 +1,4 @@
-"""意见建议: from every page, once, answered by the office, seen by those two only. And the desk."""
+"""意见建议: from every page, once, answered by the office, seen by those two only. And the dashboard."""
 
 import re
 

@@ -33,7 +33,7 @@ def work_after_a_record_changes(office, in_db):
     return work["call"], work["steps"]
 
 
-def test_office_desk_does_as_much_work_after_nine_years_as_after_one(visitor, in_db, monkeypatch):
+def test_office_dashboard_does_as_much_work_after_nine_years_as_after_one(visitor, in_db, monkeypatch):
     monkeypatch.setattr(ageing, "ENTRIES", 10)
     office, records, work = visitor("lin"), {}, {}
     for years in (1, 9):

@@ -53,12 +53,12 @@ def second_sheet_text(reader, path):
 
 
 @pytest.mark.parametrize("today", [NEW_YEAR, LAST_DAY, APRIL])
-def test_desks_boards_and_downloads_call_them_overdue_from_april(branch_id, visitor, monkeypatch, today):
+def test_dashboards_boards_and_downloads_call_them_overdue_from_april(branch_id, visitor, monkeypatch, today):
     stop_clock(monkeypatch, at_hour(today, 10))
     is_late = today == APRIL
     office = visitor("zhou")
-    desk = visitor("feng").open("/").words
-    assert ("民主评议党员 1 项 已逾期 1 天" if is_late else "去年的 2 项会议待开") in desk
+    dashboard = visitor("feng").open("/").words
+    assert ("民主评议党员 1 项 已逾期 1 天" if is_late else "去年的 2 项会议待开") in dashboard
     for path in (f"/duties/{branch_id}?year=2026&quarter=4", "/duties/1?year=2026", "/duties/1/life_meeting/2026/1"):
         assert ("3月31日前" not in office.open(path).words) is is_late, path
     duties = second_sheet_text(office, "/duties/1/list.xlsx?year=2026")

@@ -1,4 +1,4 @@
-"""The desk's cell of a 党小组会, up to the record that it begins."""
+"""The dashboard's cell of a 党小组会, up to the record that it begins."""
 
 from datetime import date
 

@@ -27,7 +27,7 @@ def event_id(in_db):
         return published("东二", ago(3), title="巡河").id
 
 
-def from_desk(visitor):
+def from_dashboard(visitor):
     wen = Clerk(visitor("wen"), "/")
     return wen.open(*wen.tree.xpath("//a[contains(., '请记录：巡河')]/@href"))
 
@@ -39,15 +39,15 @@ def offers(clerk):
 @pytest.mark.parametrize(
     ("state", "path"), [(MeetingState.DRAFT, "/meetings/1/minutes"), (MeetingState.FINAL, "/meetings/1")]
 )
-def test_form_from_the_desk_links_a_record_of_another_day(visitor, in_db, event_id, state, path):
+def test_form_from_the_dashboard_links_a_record_of_another_day(visitor, in_db, event_id, state, path):
     with in_db:
         final("东二", ago(2), "party_day", state=state)
         final("东二", ago(2), "party_day", state=MeetingState.VOID)
         final("东二", ago(2), "members_meeting")
         final("东三", ago(2), "party_day")
     if state is MeetingState.DRAFT:
-        wen = from_desk(visitor)
-    else:  # a final record has met the duty, so the desk no longer asks
+        wen = from_dashboard(visitor)
+    else:  # a final record has met the duty, so the dashboard no longer asks
         wen = Clerk(visitor("wen"), f"/meetings/new?event={event_id}")
     assert wen.path == f"/meetings/new?event={event_id}"
     assert (
@@ -73,9 +73,9 @@ def test_list_of_arrivals_offers_the_record_beside_its_own_button_to_begin_one(v
 
 
 def test_offer_outlasts_a_refusal_and_may_be_ignored(visitor, in_db, event_id):
-    assert OFFER not in from_desk(visitor).page
+    assert OFFER not in from_dashboard(visitor).page
     in_db(lambda: final("东二", ago(2), "party_day", state=MeetingState.DRAFT).id)
-    wen = from_desk(visitor).press("开始记录", text="沿河捡垃圾。", day=str(ago(2)))
+    wen = from_dashboard(visitor).press("开始记录", text="沿河捡垃圾。", day=str(ago(2)))
     assert (wen.page.status, OFFER in wen.page, wen.value("text")) == (422, True, "沿河捡垃圾。")
     assert wen.press("开始记录", day=str(ago(3))).path == "/meetings/2/minutes"
     assert in_db(lambda: [loaded(key).sitting.event_id for key in (1, 2)]) == [None, event_id]

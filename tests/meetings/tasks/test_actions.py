@@ -1,4 +1,4 @@
-"""任务: given on a record, on the owner's desk, late in working days, first on the next agenda until it is closed."""
+"""任务: given on a record, on the owner's dashboard, late in working days, first on the next agenda until it is closed."""
 
 import re
 from datetime import date, timedelta

@@ -1,4 +1,4 @@
-"""A record keeps the deadline that its meeting set, and a task's forms say when it appears on a desk."""
+"""A record keeps the deadline that its meeting set, and a task's forms say when it appears on a dashboard."""
 
 import json
 from datetime import timedelta
@@ -86,11 +86,11 @@ def test_following_the_text_keeps_a_postponement_and_a_handover(context, deadlin
     assert (task.text[:2], task.owner_name, dates()) == ("村口", "李丽华", (first, LATER))
 
 
-def test_forms_and_message_say_when_a_task_appears_on_the_desk(visitor, in_db):
+def test_forms_and_message_say_when_a_task_appears_on_the_dashboard(visitor, in_db):
     in_db(lambda: started("东一"))
     feng, address = visitor("feng"), "/meetings/1/tasks/new"
-    assert TaskForm.desk_hint in feng.open(address)
-    for due_on, message, is_on_desk in (
+    assert TaskForm.dashboard_hint in feng.open(address)
+    for due_on, message, is_on_dashboard in (
         ("", "没有期限，不会出现在责任人的工作台", False),
         (soon(8), f"有账号的责任人从{day(soon(1))}起在工作台看到", False),
         (soon(7), "有账号的责任人现在就在工作台看到", True),
@@ -98,5 +98,5 @@ def test_forms_and_message_say_when_a_task_appears_on_the_desk(visitor, in_db):
         given = feng.fill_in(address, text=f"量路{due_on}号", owner_name="冯月好", due_on=str(due_on))
         page = feng.open(given.location)
         assert f"任务已交办。{message}" in page
-        assert (f"量路{due_on}号" in feng.open("/")) is is_on_desk
-    assert f'<p class="soft">{TaskForm.desk_hint}' in page.html, "the hints of fields in a line are hidden"
+        assert (f"量路{due_on}号" in feng.open("/")) is is_on_dashboard
+    assert f'<p class="soft">{TaskForm.dashboard_hint}' in page.html, "the hints of fields in a line are hidden"

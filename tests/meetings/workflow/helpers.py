@@ -1,7 +1,7 @@
-"""Votes on people, put straight into a record, and the lines of the desk that they cause."""
+"""Votes on people, put straight into a record, and the lines of the dashboard that they cause."""
 
 from tests.meetings.ready import a_vote
-from xiqiao.core.desk import lines_of
+from xiqiao.core.dashboard import lines_of
 from xiqiao.meetings.votes.enums import Outcome
 from xiqiao.meetings.votes.models import Candidate
 from xiqiao.meetings.votes.rules import ELECTION

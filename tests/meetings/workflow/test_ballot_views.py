@@ -20,7 +20,7 @@ from tests.support.log import logged
 from xiqiao.core.db import db
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.workflow.content import digest_now
-from xiqiao.meetings.workflow.desk import REGISTRATION_SOURCE
+from xiqiao.meetings.workflow.dashboard import REGISTRATION_SOURCE
 from xiqiao.meetings.workflow.new_committee import ballots_url, term_notice
 from xiqiao.meetings.workflow.next_steps import next_steps
 from xiqiao.members.models import Post, PostKind

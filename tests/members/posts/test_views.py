@@ -13,7 +13,7 @@ from tests.support.cast import account, member, unit
 from tests.support.days import ago
 from tests.support.log import log_entries
 from xiqiao.core.clock import today
-from xiqiao.core.desk import lines_of
+from xiqiao.core.dashboard import lines_of
 from xiqiao.core.display.formatting import day
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind, Standing
@@ -286,7 +286,7 @@ def test_post_lapses_when_its_holder_transfers_out_of_the_unit(context):
         assert lapsed == expected
 
 
-def test_desk_shows_a_reminder_to_end_the_post_of_a_former_member(person):
+def test_dashboard_shows_a_reminder_to_end_the_post_of_a_former_member(person):
     leave(appoint(member("李丽华"), PostKind.COMMITTEE_MEMBER), ago(1))
     member("罗耀祥").standing = Standing.GUEST
     member("李丽华").standing = member("区文杰").standing = Standing.SUSPENDED

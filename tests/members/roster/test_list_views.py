@@ -1,4 +1,4 @@
-"""Pages of the lists and of the roll of a day, and their lines on the desk."""
+"""Pages of the lists and of the roll of a day, and their lines on the dashboard."""
 
 import re
 from datetime import timedelta

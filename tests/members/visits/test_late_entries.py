@@ -72,7 +72,7 @@ def test_refusal_of_a_day_after_a_transfer_names_no_death(feng, in_db):
     assert "何炳坤已转出本镇，不能安排走访" in plan(feng, too_late, status=422)
 
 
-def test_plan_from_before_a_death_is_listed_for_its_own_page_but_on_no_desk(feng, visitor, in_db, stored):
+def test_plan_from_before_a_death_is_listed_for_its_own_page_but_on_no_dashboard(feng, visitor, in_db, stored):
     path, later_path = (plan(feng, on).location for on in ("2027-06-25", "2027-07-01"))
     key = path.rpartition("/")[2]
     assert NAME in feng.open("/")

@@ -81,7 +81,7 @@ def test_upgrade_without_a_migration_goes_on_and_removes_no_backup_when_the_disk
         assert part in output
 
 
-def test_desk_warns_when_too_few_backups_are_kept(in_db, disk, visitor):
+def test_dashboard_warns_when_too_few_backups_are_kept(in_db, disk, visitor):
     in_db(lambda: made(5))
     assert "备份留得不够" not in visitor("axi").open("/")
     disk.fill()

@@ -131,7 +131,7 @@ def switch_off_as_the_upgrade_does():
     )
 
 
-def test_desk_proposes_automatic_erasure_of_reporters_until_the_office_decides(visitor, in_db):
+def test_dashboard_proposes_automatic_erasure_of_reporters_until_the_office_decides(visitor, in_db):
     lin, path = visitor("lin"), "/privacy/forgetting"
     assert (path in lin.open("/"), in_db(lambda: in_force(FORGETTING))) == (False, True)
     for answer in ("off", "on"):

@@ -1,7 +1,7 @@
 """Work that was begun in release 1.10.0 (a6675d654, schema 0121) is finished after the upgrade.
 
 It was left on 27 December 2026. 东一 has a final record and two printed drafts. The later draft follows up the task of the
-earlier one, so that release could not show the clerk's desk. A paper sheet was typed once, and a joint day of 西一 is
+earlier one, so that release could not show the clerk's dashboard. A paper sheet was typed once, and a joint day of 西一 is
 unanswered. The lists of members are imported in `test_work_in_progress.py`.
 """
 
@@ -39,7 +39,7 @@ def test_final_record_keeps_its_words(lin, in_db):
     assert paper.split() == RELEASED_PAPER.read_text("utf-8").split()
 
 
-def test_printed_drafts_wait_on_the_desk_and_are_signed_without_a_warning(visitor, in_db):
+def test_printed_drafts_wait_on_the_dashboard_and_are_signed_without_a_warning(visitor, in_db):
     feng = visitor("feng")
     assert "2 份会议记录待签字" in feng.open("/")
     for meeting_id in (2, 3):
@@ -58,7 +58,7 @@ def test_paper_sheet_that_was_typed_once_is_submitted_by_the_second_entry(contex
     assert (paper.is_submitted, mark.entry, mark.reason) == (True, "1", "门牌缺失，灯不亮")
 
 
-def test_unanswered_joint_day_waits_on_the_desk_until_it_is_accepted(visitor, in_db):
+def test_unanswered_joint_day_waits_on_the_dashboard_until_it_is_accepted(visitor, in_db):
     feng = visitor("feng")
     path = f"/calendar/events/{in_db(lambda: one(Event, title='联合主题党日').id)}"
     assert "是否一起办" in feng.open("/")

@@ -66,7 +66,7 @@ def test_final_scan_stays_whole_and_a_draft_scan_is_split_for_the_same_readers(v
     visitor("ji").open(f"/meetings/2/files/{min(pages)}", status=403)
 
 
-def test_unregistered_election_is_on_the_desk_until_its_term_is_registered(visitor):
+def test_unregistered_election_is_on_the_dashboard_until_its_term_is_registered(visitor):
     feng = visitor("feng")
     assert "表决结果待登记" in feng.open("/")
     Clerk(feng, "/meetings/3").press("罗耀祥、郭美玲、冯月好当选").press("登记", basis="樵东党〔2026〕9号")

@@ -60,7 +60,7 @@ def test_printed_draft_is_signed_without_a_warning(visitor, in_db):
     assert in_db(lambda: is_unchanged(one(MeetingVersion, meeting_id=2)))
 
 
-def test_unanswered_joint_day_waits_on_the_desk_until_it_is_accepted(visitor, in_db):
+def test_unanswered_joint_day_waits_on_the_dashboard_until_it_is_accepted(visitor, in_db):
     feng = visitor("feng")
     path = f"/calendar/events/{in_db(lambda: one(Event, title='联合主题党日').id)}"
     assert "是否一起办" in feng.open("/")

@@ -1,4 +1,4 @@
-"""Desk lines for the 党建办主任, which go to the office's clerks while nobody has that role."""
+"""Dashboard lines for the 党建办主任, which go to the office's clerks while nobody has that role."""
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
@@ -6,7 +6,7 @@ from dataclasses import replace
 from xiqiao.accounts.grants.essential_roles import roles_in_use
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import today
-from xiqiao.core.desk import TodoItem, TodoSource
+from xiqiao.core.dashboard import TodoItem, TodoSource
 from xiqiao.core.roles import OFFICE, Role
 
 _NO_MANAGER = "这件事由“党建办主任”办理，现在没有人能用这个角色，请安全管理员授权"

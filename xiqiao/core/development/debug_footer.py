@@ -23,7 +23,7 @@ def note_template(_sender: Flask, template: Template, **_: Any) -> None:
 
 
 def source_of(endpoint: str) -> str:
-    """Return file and line of a view: `xiqiao/home/desk.py:40`."""
+    """Return file and line of a view: `xiqiao/home/dashboard.py:40`."""
     code = unwrap(current_app.view_functions[endpoint]).__code__
     file = Path(code.co_filename)
     return f"{file.relative_to(ROOT) if file.is_relative_to(ROOT) else file.name}:{code.co_firstlineno}"

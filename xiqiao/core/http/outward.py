@@ -51,7 +51,7 @@ def init_outward(app: Flask) -> None:
 
     @app.context_processor
     def outward_context() -> dict[str, Any]:
-        """Hide the links to sign-in and desk on pages for people without an account."""
+        """Hide the links to sign-in and dashboard on pages for people without an account."""
         return {"is_outward": app.config["OUTWARD"] or serves_anonymous(app, request.endpoint)}
 
 

@@ -107,7 +107,7 @@ def prepare_postgresql(engine: Engine) -> None:
         connection.info["mode"] = "beginning"
         driver: Any = connection.connection.driver_connection
         driver.prepare_threshold = 1  # undoes `plan_once`: a text with several statements cannot be prepared
-        driver.prepared_max = 512  # with psycopg's 100, a dozen other pages push out the statements of the desk
+        driver.prepared_max = 512  # with psycopg's 100, a dozen other pages push out the statements of the dashboard
         if is_reading():
             # After its first query a transaction can no longer be made READ WRITE.
             connection.exec_driver_sql(f"SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY;{NO_JIT};SELECT 1")

@@ -18,7 +18,7 @@ from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member
 from xiqiao.members.register.fact_actions import add_fact, new_fact
 
-#: Members who join the cast's one participant. They have no accounts, so nobody's desk or calendar changes.
+#: Members who join the cast's one participant. They have no accounts, so nobody's dashboard or calendar changes.
 _PARTICIPANTS = ("谭永福", "苏雪梅", "叶锦棠", "卢秀娟", "甘志恒")
 _MINUTES = "住在小区的党员分两组查看了各栋楼道。大家建议在东门加建充电棚，由支部向业委会和物业提出。"
 

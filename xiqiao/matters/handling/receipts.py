@@ -1,4 +1,4 @@
-"""State of a report as its reporter sees it: the receipt, and news for the desk."""
+"""State of a report as its reporter sees it: the receipt, and news for the dashboard."""
 
 from datetime import date
 from typing import Any

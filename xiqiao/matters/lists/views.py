@@ -5,9 +5,9 @@ from flask_login import current_user
 
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
+from xiqiao.core.dashboard import OLD_LABEL
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
-from xiqiao.core.desk import OLD_LABEL
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import render_page
 from xiqiao.core.paging import paginate

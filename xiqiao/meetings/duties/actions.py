@@ -18,7 +18,7 @@ from xiqiao.organisation.models import Unit
 
 
 def remind_unit(unit: Unit, duties: Sequence[Duty], *, by: Person, at: datetime) -> int:
-    """Put these duties on the desks of their units; return the number of units. Raises RuleBroken without duties.
+    """Put these duties on the dashboards of their units; return the number of units. Raises RuleBroken without duties.
 
     The log names `unit`, which the person chose. The duties may be those of units below it.
     """

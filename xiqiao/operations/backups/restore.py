@@ -107,7 +107,7 @@ def restore(backup: Backup, report: Callable[[str], None] = lambda sentence: Non
         refuse_without_room(settings().instance, octets, "恢复", advice if is_on_our_disk(backup.folder) else "")
         restore_files(files)  # before the rows that need them
         former_database = replace_database(backup.folder, copy)
-    # The desks learn of the restore from this entry.
+    # The dashboards learn of the restore from this entry.
     _record_outcome(lambda: audit_log("backup.restored", by=None, name=backup.name), even_if_older=True)
     for sentence in sentences:
         report(sentence)

@@ -62,7 +62,7 @@ def propose_forgetting() -> Response:
         form,
         lambda: decide(is_on=form.answer.data == "on", by=current_user, at=now()),
         "已保存。以后可以在“规则”里修改。",
-        (url_for("home.desk"), "工作台"),
+        (url_for("home.dashboard"), "工作台"),
         heading=FORGETTING.label,
         intro=f"个人信息只应保存必要的最短时间。选择到期删除的，事项办结、异议答复满 {in_force(MONTHS_KEPT)} 个月后，"
         "系统在夜里删除反映人、异议人的姓名、电话和账号关联，不能恢复；事项和异议本身保留。"

@@ -15,8 +15,8 @@ from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import holds_any
 from xiqiao.core.clock import local_day
 from xiqiao.core.roles import OFFICE, READERS, Role
-from xiqiao.home.next_event import DeskAnswers, choose_next_line, desk_answers
-from xiqiao.meetings.desk import owed_meetings, owed_meetings_omissions
+from xiqiao.home.next_event import DashboardAnswers, choose_next_line, dashboard_answers
+from xiqiao.meetings.dashboard import owed_meetings, owed_meetings_omissions
 from xiqiao.meetings.duties.kind_table import Rhythm
 from xiqiao.meetings.duties.omissions import unregistered_committees_text
 from xiqiao.meetings.duties.periods import period_of
@@ -41,7 +41,7 @@ def is_town_staff(account: Account) -> bool:
 
 
 def begins_with_town(account: Account) -> bool:
-    """Return whether the desk is 全镇概览, as for the leaders of the town."""
+    """Return whether the dashboard is 全镇概览, as for the leaders of the town."""
     return account.holds("approver") and not holds_any(account, OFFICE)
 
 
@@ -51,7 +51,7 @@ def is_only_member(account: Account) -> bool:
 
 
 def coming_time(account: Account) -> timedelta:
-    """Return how far ahead the person's desk lists events."""
+    """Return how far ahead the person's dashboard lists events."""
     return TOWN_DAYS if is_town_staff(account) else OWN_DAYS
 
 
@@ -68,7 +68,7 @@ def coming_lines(account: Account, viewer: Viewer, at: datetime) -> list[AgendaL
 
 
 class EventPanels(NamedTuple):
-    """Events on a desk. The fields with a default are filled only for a member without other work."""
+    """Events on a dashboard. The fields with a default are filled only for a member without other work."""
 
     coming: Sequence[AgendaLine]
     #: Reminders that no panel shows.
@@ -87,15 +87,15 @@ def event_panels(
     agenda: Sequence[AgendaLine],
     news: Sequence[Notice],
     at: datetime,
-    answers: DeskAnswers | None = None,
+    answers: DashboardAnswers | None = None,
 ) -> EventPanels:
     """Give a member's next event and the changed ones panels of their own, and repeat them nowhere else.
 
-    A caller that shows the labels of `desk_answers` passes them as `answers`, so that they are read only once.
+    A caller that shows the labels of `dashboard_answers` passes them as `answers`, so that they are read only once.
     """
     if not is_only_member(account):
         return EventPanels(coming=agenda, other_news=news)
-    answers = answers or desk_answers(account, agenda, news, at)
+    answers = answers or dashboard_answers(account, agenda, news, at)
     next_line = choose_next_line(agenda, answers.placeless)
     next_id = next_line.event_id if next_line else 0  # no event has the id 0
     changes = last_of_each_event(notice for notice in news if notice.is_pressing)
@@ -113,7 +113,7 @@ def event_panels(
 
 
 def duty_values(account: Account, day: date) -> dict[str, Any]:
-    """Return the values of the desk's template for owed meetings (应开会议).
+    """Return the values of the dashboard's template for owed meetings (应开会议).
 
     `branch` and `older_duties` are for people who work for a single branch, and the others for those who work for
     several, as in a village. Values that do not apply are empty.

@@ -1,4 +1,4 @@
-"""A decision on people is on a desk until the register has a fitting entry."""
+"""A decision on people is on a dashboard until the register has a fitting entry."""
 
 import pytest
 from sqlalchemy import select
@@ -17,7 +17,7 @@ from xiqiao.core.db import db
 from xiqiao.meetings.models import MeetingState
 from xiqiao.meetings.votes.enums import Outcome
 from xiqiao.meetings.votes.rules import ADMISSION, CONFIRMATION, DISMISSAL, EXTENSION, OFFICERS
-from xiqiao.meetings.workflow.desk import REGISTRATION_SOURCE
+from xiqiao.meetings.workflow.dashboard import REGISTRATION_SOURCE
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Fact, PostKind
 
@@ -26,7 +26,7 @@ DAYS = 10
 
 @pytest.fixture
 def waiting(as_recorder, person):
-    """Return a function that lists the subjects on the desk of 东一's clerk, or of somebody else."""
+    """Return a function that lists the subjects on the dashboard of 东一's clerk, or of somebody else."""
 
     def subjects(login="feng"):
         lines = REGISTRATION_SOURCE.items(person(login))
@@ -164,8 +164,14 @@ def test_line_goes_to_the_nearest_staff_and_tells_a_reviewer_whom_to_ask(waiting
     for short in ("东一", "东二", "联达"):
         decide(record(short), ADMISSION, short)
     elect(record("东二"), "补选", "谭永福")
-    desks = {login: waiting(login) for login in ("feng", "wen", "liang", "zhou", "jie")}
-    assert desks == {"feng": ["东一"], "wen": ["东二", "补选"], "liang": ["东二", "补选"], "zhou": ["联达"], "jie": []}
+    dashboards = {login: waiting(login) for login in ("feng", "wen", "liang", "zhou", "jie")}
+    assert dashboards == {
+        "feng": ["东一"],
+        "wen": ["东二", "补选"],
+        "liang": ["东二", "补选"],
+        "zhou": ["联达"],
+        "jie": [],
+    }
     for login, notes in (("liang", [True, False]), ("wen", [False, False])):
         [line] = waiting_lines(person(login))
         assert ["请书记或党建办登记" in item.detail for item in line.sub_items] == notes
@@ -173,7 +179,7 @@ def test_line_goes_to_the_nearest_staff_and_tells_a_reviewer_whom_to_ask(waiting
 
 
 def test_eight_waiting_branches_cost_their_village_one_line_and_one_statement(in_db, visitor, statements):
-    def desk():
+    def dashboard():
         wen.open("/")
         with statements() as seen:
             page = wen.open("/")
@@ -184,11 +190,11 @@ def test_eight_waiting_branches_cost_their_village_one_line_and_one_statement(in
         keys = [final(name, ago(DAYS)).id for name in names]
         elect(loaded(keys[0]), "选举党代表", "郭美玲")
     wen = visitor("wen")
-    _, idle_count = desk()
+    _, idle_count = dashboard()
     with in_db:
         for key in keys:
             decide(loaded(key), ADMISSION, "岑晓彤")
-    page, count = desk()
+    page, count = dashboard()
     assert ("8 次会议的表决结果待登记" in page, "东3、东4、东5、东6、东7等" in page) == (True, True)
     assert count == idle_count + 1
     assert all(f'href="/meetings/{key}"' in page.html for key in keys)

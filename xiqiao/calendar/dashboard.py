@@ -1,4 +1,4 @@
-"""Desk items about events, lectures, submitted works, guides and holidays."""
+"""Dashboard items about events, lectures, submitted works, guides and holidays."""
 
 from collections.abc import Callable, Iterator, Sequence
 from datetime import date, timedelta
@@ -35,9 +35,9 @@ from xiqiao.calendar.served_days import day_list_url, served_party_days
 from xiqiao.calendar.settings import ARTWORK_REMINDER_LENGTH, REPLY_AHEAD, SERVED_DAYS_AHEAD
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
+from xiqiao.core.dashboard import TodoItem, TodoSource, calendar_todo, folded, split_by_age
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, calendar_todo, folded, split_by_age
 from xiqiao.core.display.formatting import brief_day, first_five, one_or_many
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.statements import built_once
@@ -51,7 +51,7 @@ from xiqiao.rulebook.queries import in_force
 
 #: The State Council announces a year's days off in the November before it.
 MONTH_OF_NOTICE = 11
-#: Time after its window for which the desk still asks for a series' draft. Later, 应开会议 tells what was missed.
+#: Time after its window for which the dashboard still asks for a series' draft. Later, 应开会议 tells what was missed.
 _DRAFT_GRACE = timedelta(days=7)
 #: Roles that plan events.
 PLANNERS = (*LOCAL, *OFFICE)
@@ -154,7 +154,7 @@ def _party_days_on(account: Person, on: date) -> Select[Event]:
 
 
 def _party_days_today(account: Account) -> Iterator[TodoItem]:
-    """Put today's party day first until it ends. From then on the desk asks for its record."""
+    """Put today's party day first until it ends. From then on the dashboard asks for its record."""
     events = _party_days_on(account, today()).where(Event.ends_at > now()).order_by(Event.starts_at)
     for event in db.session.scalars(events).unique():
         url = url_for("reply.arrivals" if event.audience is Audience.OPEN else "reply.index", event_id=event.id)
@@ -245,7 +245,7 @@ def _event_source(
     feature: str = "",
     names_units: bool = True,
 ) -> TodoSource:
-    """Return a source of one desk item for the current events of a query, and one for the old ones.
+    """Return a source of one dashboard item for the current events of a query, and one for the old ones.
 
     The `{}` in `title_for_one` is filled with the event's title, and that in `title_for_several` with the count.
     With `names_units`, the query has to load the unit of each event.

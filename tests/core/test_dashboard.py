@@ -1,4 +1,4 @@
-"""Selection of the desk's sources, and what happens if one fails."""
+"""Selection of the dashboard's sources, and what happens if one fails."""
 
 import re
 import sqlite3
@@ -10,9 +10,9 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 
 from tests.support.days import ago
 from xiqiao.core.clock import today
+from xiqiao.core.dashboard import TodoSource, calendar_todo, folded, lines_of
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoSource, calendar_todo, folded, lines_of
 from xiqiao.core.exceptions import Busy
 
 
@@ -28,7 +28,7 @@ def test_todo_source_runs_only_if_its_query_finds_a_row(person, monkeypatch):
         TodoSource(items("乙"), query=due_today, until=eve),
         TodoSource(items("丙"), query=due_today),
     )
-    monkeypatch.setattr("xiqiao.core.desk._sources", sources)
+    monkeypatch.setattr("xiqiao.core.dashboard._sources", sources)
     assert [item.title for item in lines_of(person("hebo"))] == ["甲", "丙"]
 
 
@@ -59,10 +59,10 @@ EMPTY_SOURCE = TodoSource(working_items, query=lambda *_: select(1).where(litera
 
 @pytest.mark.both_engines
 def test_failing_sources_become_one_item_with_the_number_in_the_log(app, person, monkeypatch, caplog):
-    monkeypatch.setattr("xiqiao.core.desk.IS_STRICT", False)
+    monkeypatch.setattr("xiqiao.core.dashboard.IS_STRICT", False)
     for name, source in FAILING_SOURCES.items():
         caplog.clear()
-        monkeypatch.setattr("xiqiao.core.desk._sources", (source, WORKING_SOURCE, EMPTY_SOURCE, source))
+        monkeypatch.setattr("xiqiao.core.dashboard._sources", (source, WORKING_SOURCE, EMPTY_SOURCE, source))
         with app.test_request_context():
             items = list(lines_of(person("hebo")))
         assert [item.title for item in items] == ["甲", "有些待办没有读出来"], name
@@ -71,16 +71,16 @@ def test_failing_sources_become_one_item_with_the_number_in_the_log(app, person,
 
 
 def test_failing_source_raises_in_tests(person, monkeypatch):
-    monkeypatch.setattr("xiqiao.core.desk._sources", (FAILING_SOURCES["Python"], WORKING_SOURCE))
+    monkeypatch.setattr("xiqiao.core.dashboard._sources", (FAILING_SOURCES["Python"], WORKING_SOURCE))
     with pytest.raises(KeyError, match="planted"):
         list(lines_of(person("hebo")))
 
 
 @pytest.mark.both_engines
 def test_busy_database_in_a_source_gives_503(visitor, monkeypatch):
-    monkeypatch.setattr("xiqiao.core.desk.IS_STRICT", False)
+    monkeypatch.setattr("xiqiao.core.dashboard.IS_STRICT", False)
     for error in (OperationalError("", (), sqlite3.OperationalError("database is locked")), Busy(), PoolTimeout()):
-        monkeypatch.setattr("xiqiao.core.desk._sources", (TodoSource(raising(error)), WORKING_SOURCE))
+        monkeypatch.setattr("xiqiao.core.dashboard._sources", (TodoSource(raising(error)), WORKING_SOURCE))
         assert "系统正忙" in visitor("hebo").open("/", status=503)
 
 

@@ -1,4 +1,4 @@
-"""Desk items about members: 预备期 that ends, and posts whose holders have left."""
+"""Dashboard items about members: 预备期 that ends, and posts whose holders have left."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -9,8 +9,8 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
+from xiqiao.core.dashboard import TodoItem, TodoSource, organisation_todo
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, organisation_todo
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import BRANCH
 from xiqiao.core.storage.statements import built_once
@@ -23,7 +23,7 @@ from xiqiao.organisation.queries import is_inside
 
 @built_once
 def _probationers(person: Person, _on: date) -> Select[Member]:
-    """Select the visible 预备党员. The day is unused; the desk passes it to every query."""
+    """Select the visible 预备党员. The day is unused; the dashboard passes it to every query."""
     return on_probation(visible_members(person))
 
 

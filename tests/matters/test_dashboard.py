@@ -1,4 +1,4 @@
-"""Lines of 办事 on the desk, for whoever holds a matter, whoever brought it, and the office once it is late."""
+"""Lines of 办事 on the dashboard, for whoever holds a matter, whoever brought it, and the office once it is late."""
 
 from datetime import timedelta
 
@@ -22,16 +22,16 @@ from tests.support.days import ago, soon
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import working_days_before
 from xiqiao.core.clock import today
-from xiqiao.matters.desk import closed_matter_items, due_matter_items
+from xiqiao.matters.dashboard import closed_matter_items, due_matter_items
 from xiqiao.matters.models import Track
 from xiqiao.meetings.duties.periods import Period
 
 
-def test_desk_shows_one_pending_matter_by_title_and_several_as_a_count(visitor, in_db, matter):
+def test_dashboard_shows_one_pending_matter_by_title_and_several_as_a_count(visitor, in_db, matter):
     wen, title = visitor("wen"), in_db(lambda: load(matter).title)
-    desk = wen.open("/")
-    assert f"待受理：{title}" in desk
-    assert f'href="/matters/{matter}"' in desk
+    dashboard = wen.open("/")
+    assert f"待受理：{title}" in dashboard
+    assert f'href="/matters/{matter}"' in dashboard
     assert title not in visitor("feng").open("/")
     with in_db:
         reported().due_on = ago(30)
@@ -49,16 +49,16 @@ def test_desk_shows_one_pending_matter_by_title_and_several_as_a_count(visitor, 
     assert "待受理：东一" in visitor("zhou").open("/"), "the office holds a direct report"
 
 
-def test_desk_reminds_the_village_to_phone_a_reporter_until_the_answer_is_rated(visitor, in_db):
+def test_dashboard_reminds_the_village_to_phone_a_reporter_until_the_answer_is_rated(visitor, in_db):
     wen = visitor("wen")
     of_branch = in_db(lambda: done(accepted(reported(), unit("东一")), by="feng").id)
     in_db(lambda: (answered(phone=""), answered(account=account("hebo"))))
     assert f"请打电话：{LINE}" in wen.open("/")
     assert "请打电话" not in visitor("feng").open("/"), "the village calls, whoever answered"
     in_db(lambda: joined(into=answered(phone=""), matter=reported()))  # the neighbour left a phone
-    desk = wen.open("/")
-    assert f"请打电话：2 件事已有结果 先打这一件：{LINE}" in desk.words
-    assert f'href="/matters/{of_branch}"' in desk
+    dashboard = wen.open("/")
+    assert f"请打电话：2 件事已有结果 先打这一件：{LINE}" in dashboard.words
+    assert f'href="/matters/{of_branch}"' in dashboard
     assert "都打过再登记" not in wen.open(f"/matters/{of_branch}")
     in_db(lambda: [joined(reported(account=by), load(of_branch)) for by in (None, account("hebo"))])
     assert "有2位反映人要打电话，都打过再登记" in wen.open(f"/matters/{of_branch}")
@@ -67,7 +67,7 @@ def test_desk_reminds_the_village_to_phone_a_reporter_until_the_answer_is_rated(
     assert "请打电话" not in wen.open("/")
 
 
-def test_office_desk_shows_an_overdue_matter_only_after_a_grace_period(visitor, in_db, matter):
+def test_office_dashboard_shows_an_overdue_matter_only_after_a_grace_period(visitor, in_db, matter):
     lin = visitor("lin")
     for days in (0, 1):
         with in_db:
@@ -81,7 +81,7 @@ def test_office_desk_shows_an_overdue_matter_only_after_a_grace_period(visitor, 
     assert "逾期未办" not in visitor("wen").open("/")
 
 
-def test_dropped_matter_stays_on_staff_and_reporter_desks_for_a_week(visitor, in_db):
+def test_dropped_matter_stays_on_staff_and_reporter_dashboards_for_a_week(visitor, in_db):
     with in_db:
         matter = accepted(reported())
         joined(reported("公交站没有凳子", account=account("hebo")), matter)

@@ -1,4 +1,4 @@
-"""Lines of the desk about votes on people that have not reached the register (docs/rules.md#what-a-vote-leads-to)."""
+"""Dashboard lines about votes on people that have not reached the register (docs/rules.md#what-a-vote-leads-to)."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
@@ -8,8 +8,8 @@ from flask import url_for
 from xiqiao.accounts.grants.queries import units_looked_after
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.clock import today
+from xiqiao.core.dashboard import TodoItem, TodoSource, folded, meeting_todo
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, folded, meeting_todo
 from xiqiao.core.display.formatting import day, first_five
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.statements import Rows, built_once

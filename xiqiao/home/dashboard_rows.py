@@ -11,7 +11,7 @@ from xiqiao.calendar.events.announced_changes import day_before_last_move
 from xiqiao.calendar.models import EventState, NoticeKind
 from xiqiao.calendar.reminders.queries import Notice
 from xiqiao.core.clock import local_day
-from xiqiao.core.desk import TodoItem
+from xiqiao.core.dashboard import TodoItem
 from xiqiao.core.display.formatting import brief_day
 from xiqiao.core.http.features import is_on
 
@@ -43,7 +43,7 @@ def coming_heading(lines: Sequence[AgendaLine], next_line: AgendaLine | None) ->
 
 
 def next_event_text(lines: Sequence[AgendaLine]) -> str:
-    """Return the sentence about the first of these lines for a desk with nothing to do; "" without one."""
+    """Return the sentence about the first of these lines for a dashboard with nothing to do; "" without one."""
     if not lines:
         return ""
     day_text = "" if lines[0].has_open_day else f"{short_day(lines[0].day)} "

@@ -1,4 +1,4 @@
-"""Lines of the desk (工作台) about tasks, each with its query."""
+"""Lines of the dashboard (工作台) about tasks, each with its query."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -10,9 +10,9 @@ from xiqiao.accounts.grants.queries import local_units_looked_after
 from xiqiao.accounts.models import HERE, Account
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
+from xiqiao.core.dashboard import TodoItem, TodoSource, folded, meeting_todo
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, folded, meeting_todo
 from xiqiao.core.roles import LOCAL
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.meetings.models import Task, TaskOwner
@@ -64,7 +64,7 @@ def _orphaned_task_lines(account: Account) -> Iterator[TodoItem]:
 
 @built_once
 def _late_tasks(account: Person, on: date) -> Rows:
-    """Select the due days of other people's late tasks. Most owners have no desk, and only the unit can close one."""
+    """Select the due days of other people's late tasks. Most owners have no account; only the unit can close one."""
     has_own_line = is_owner(account) | Task.id.in_(_orphaned_tasks(account).with_only_columns(Task.id).correlate(None))
     is_served = Task.unit_id.in_(local_units_looked_after(account, on))
     return open_tasks(until=eve(on)).where(is_served, ~has_own_line).with_only_columns(Task.due_on)

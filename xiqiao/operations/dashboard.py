@@ -1,4 +1,4 @@
-"""Desk items about the server, for the system administrator, the auditor and the office."""
+"""Dashboard items about the server, for the system administrator, the auditor and the office."""
 
 from collections.abc import Iterator
 
@@ -7,8 +7,8 @@ from sqlalchemy import select
 
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
+from xiqiao.core.dashboard import TodoItem, TodoSource, administration_todo
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, administration_todo
 from xiqiao.core.display.formatting import shortened
 from xiqiao.core.roles import OFFICE
 from xiqiao.operations.backups.actions import list_backups
@@ -75,7 +75,7 @@ def _office_items(_person: Person) -> Iterator[TodoItem]:
         detail="。".join([*steps, "下一次夜间检查通过，这一行就消失"]),
         action="怎么办",
         url=url_for("manual.show", name="setup", _anchor="夜间检查发现问题"),
-        is_first=bool(faults),  # a loss may be for good, and must not lead the desk for ever
+        is_first=bool(faults),  # a loss may be for good, and must not lead the dashboard for ever
     )
 
 

@@ -1,6 +1,6 @@
 """Lines of 我的工作台: what waits for a person, each with one next action.
 
-The packages register their own lines (`core/desk.py`). Those about reminders and 意见建议 are made here.
+The packages register their own lines (`core/dashboard.py`). Those about reminders and 意见建议 are made here.
 """
 
 from collections.abc import Iterator, Sequence
@@ -12,7 +12,7 @@ from xiqiao.calendar.days.texts import last_day_until, near_day_text
 from xiqiao.calendar.models import Event, NoticeKind
 from xiqiao.calendar.reminders.queries import Notice, closes_at, last_of_each_event
 from xiqiao.core.clock import local_day, today
-from xiqiao.core.desk import TodoItem, TodoSource, WorkArea, calendar_todo, lines_of
+from xiqiao.core.dashboard import TodoItem, TodoSource, WorkArea, calendar_todo, lines_of
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import OFFICE
 from xiqiao.home.suggestions.queries import unanswered_count

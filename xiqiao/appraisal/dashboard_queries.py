@@ -1,4 +1,4 @@
-"""Queries behind the desk items of the appraisal."""
+"""Queries behind the dashboard items of the appraisal."""
 
 from datetime import date
 
@@ -144,7 +144,7 @@ def rounds_with_news(account: Person, on: date) -> Select[Round]:
     """Select the rounds that may have news for this person's units.
 
     These are the rounds in 申报 in which some place of theirs is not entered, whatever its kind, and the rounds that
-    recently gave stars to their stations or announce them in a 公示. The desk makes the exact choice.
+    recently gave stars to their stations or announce them in a 公示. The dashboard makes the exact choice.
     """
     since = start_of_day(on - STATION_NEWS)
     is_own = is_inside(account.reach(*LOCAL))

@@ -1,4 +1,4 @@
-"""Desk lines about accounts, roles and jobs."""
+"""Dashboard lines about accounts, roles and jobs."""
 
 import re
 from datetime import timedelta
@@ -19,11 +19,11 @@ from xiqiao.audit.queries import head
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import now, today
+from xiqiao.core.dashboard import WorkArea, lines_of
 from xiqiao.core.db import db
-from xiqiao.core.desk import WorkArea, lines_of
 from xiqiao.core.roles import ADMINISTRATORS, Role
-from xiqiao.home.desk import waiting_for
-from xiqiao.home.desk_panels import coming_lines, event_panels
+from xiqiao.home.dashboard import waiting_for
+from xiqiao.home.dashboard_panels import coming_lines, event_panels
 from xiqiao.jobs.models import Job, JobState, Worker
 from xiqiao.members.models import Member, Post, PostKind
 from xiqiao.members.posts.actions import take_post
@@ -73,7 +73,7 @@ def test_clerk_is_reminded_of_a_post_whose_holder_left_the_town(visitor, in_db):
     assert "何炳坤已转出本镇，还登记着组织委员" in visitor("feng").open("/")
 
 
-def test_desk_of_a_new_installation_shows_the_next_setup_step(visitor, in_db):
+def test_dashboard_of_a_new_installation_shows_the_next_setup_step(visitor, in_db):
     assert "建档下一步" not in visitor("lin").open("/")
     in_db(lambda: db.session.execute(update(Unit).values(enabled_on=None)))
     assert "单位填了启用日期" in visitor("lin").open("/"), "or all boards stay empty"
@@ -118,8 +118,8 @@ NO_SECURITY = (
     "0 没有在职的安全管理员能登录；有激活条的，请先用它设置密码；没有人的，"
     "请在服务器上执行 xiqiao admin-slip 账号 --role security_admin --reason 原因 /accounts"
 )
-#: What happened, and all that two or three desks say of accounts, roles and the program, with the days until it is due.
-DESKS = (
+#: What happened, and all that two or three dashboards say of accounts, roles and the program, with the days until it is due.
+DASHBOARDS = (
     (nobody_but_administrators, {
         "axi": [NO_WORKER, "还没有给党建办开通账号；开通后请安全管理员授权 /accounts/new"],
         "aan": [
@@ -166,11 +166,11 @@ def line_text(line):
     return f"{days}{line.title}；{line.detail} {line.url}"
 
 
-def test_desks_show_the_expected_account_and_role_todos(app, person):
+def test_dashboards_show_the_expected_account_and_role_todos(app, person):
     with app.test_request_context():
-        for number, (happens, desks) in enumerate(DESKS):
+        for number, (happens, dashboards) in enumerate(DASHBOARDS):
             happens()
-            for login, told in desks.items():
+            for login, told in dashboards.items():
                 found = [line for line in waiting_for(person(login), []) if line.area is WorkArea.ADMINISTRATION]
                 assert list(map(line_text, found)) == told, (number, login)
             db.session.rollback()
@@ -203,7 +203,7 @@ def test_open_days_follow_the_next_certain_day_by_the_end_of_their_periods(conte
     assert [line.title for line in coming_lines(mai, viewer_of(mai), now())] == ["7", "短", "50", "长", "长"]
 
 
-def test_office_desk_shows_events_of_the_next_day_even_after_a_busy_day(person):
+def test_office_dashboard_shows_events_of_the_next_day_even_after_a_busy_day(person):
     events = [published("西樵镇", title=f"第{number}场") for number in range(10)]
     published("西樵镇", title="次日", day=events[0].day + timedelta(days=1))
     lin = person("lin")

@@ -1,7 +1,7 @@
-"""Items of the desk (我的工作台), one on each line.
+"""Items of the dashboard (我的工作台), one on each line.
 
-Each package registers a `TodoSource` for each kind of pending work. Most sources have no item on most desks. So one
-statement first asks which of their queries have rows.
+Each package registers a `TodoSource` for each kind of pending work. Most sources have no item on most dashboards. So
+one statement first asks which of their queries have rows.
 """
 
 import secrets
@@ -26,7 +26,7 @@ from xiqiao.core.http.features import is_on, is_served
 from xiqiao.core.storage.statements import Rows, built_once
 
 _T = TypeVar("_T")
-#: Work that is overdue for longer is old. It stands behind current work, on desks and in the list of matters.
+#: Work that is overdue for longer is old. It stands behind current work, on dashboards and in the list of matters.
 _OLD_AFTER = timedelta(days=30)
 OLD_LABEL = f"逾期超过 {_OLD_AFTER.days} 天"
 
@@ -62,7 +62,7 @@ class WorkArea(Enum):
 
 @dataclass(frozen=True)
 class TodoItem:
-    """Item of the desk or of 全镇概览: a task, its next action, and its deadline.
+    """Item of the dashboard or of 全镇概览: a task, its next action, and its deadline.
 
     An item with `is_first` is sorted above all others. One with `sub_items` unfolds them instead of leading to a page.
     """
@@ -144,7 +144,7 @@ def register_todo_sources(*sources: TodoSource) -> None:
 
 
 def lines_of(account: Any) -> Iterator[TodoItem]:
-    """Yield all items of the desk of this account. On a server, one item stands for the sources that failed."""
+    """Yield all items of the dashboard of this account. On a server, one item stands for the sources that failed."""
     roles = {role.value for role in account.roles}
     sources = [source for source in _sources if not source.roles or roles.intersection(source.roles)]
     sources = [source for source in sources if not source.feature or is_on(source.feature)]
@@ -176,7 +176,7 @@ def _recover(error: Exception, number: str) -> str:
             raise error
         db.session.rollback()  # PostgreSQL refuses all further statements of the transaction
     number = number or secrets.token_hex(4)
-    current_app.logger.error("fault %s in a source of the desk", number, exc_info=error)
+    current_app.logger.error("fault %s in a source of the dashboard", number, exc_info=error)
     return number
 
 

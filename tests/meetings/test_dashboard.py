@@ -1,4 +1,4 @@
-"""The desk reminds secretaries and recorders of meetings that are due soon or not yet recorded, and nobody else."""
+"""The dashboard reminds secretaries and recorders of meetings that are due soon or not yet recorded, and nobody else."""
 
 import re
 from datetime import date, timedelta
@@ -16,11 +16,11 @@ from tests.support.days import ago, soon
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import add_working_days
 from xiqiao.core.clock import now, today
+from xiqiao.core.dashboard import lines_of
 from xiqiao.core.db import db
-from xiqiao.core.desk import lines_of
 from xiqiao.core.roles import Role
 from xiqiao.home import views
-from xiqiao.meetings import desk
+from xiqiao.meetings import dashboard
 from xiqiao.meetings.duties import views as duty_views
 from xiqiao.meetings.duties.models import Waiver
 from xiqiao.meetings.duties.queries import urgent_duties
@@ -33,7 +33,7 @@ from xiqiao.members.facts import FactKind
 
 @pytest.fixture
 def on(in_db, monkeypatch):
-    """东一 and 东二 owe a 主题党日 each month of this year; the desk is looked at on this day."""
+    """东一 and 东二 owe a 主题党日 each month of this year; the dashboard is looked at on this day."""
     with in_db:
         rows = [["party_day", "month", 1, "branches", "办公惯例"]]
         rule_changed(FREQUENCIES, rows, date(2000, 1, 2))
@@ -41,7 +41,7 @@ def on(in_db, monkeypatch):
         enable("东一", "东二", on=date(LAST.year, 4, 1))
 
     def look(day: date) -> None:
-        for module in (desk, views, duty_views):
+        for module in (dashboard, views, duty_views):
             monkeypatch.setattr(module, "today", lambda: day)
 
     return look
@@ -52,11 +52,11 @@ LAST = date(today().year - 1, 6, 30)
 
 
 def lines(account, action):
-    """Return title, detail, address and deadline of the lines of a desk that have this button."""
+    """Return title, detail, address and deadline of the lines of a dashboard that have this button."""
     return [(line.title, line.detail, line.url, line.due) for line in lines_of(account) if line.action == action]
 
 
-def test_monthly_duty_appears_on_the_desk_ten_days_before_the_month_ends(on, visitor):
+def test_monthly_duty_appears_on_the_dashboard_ten_days_before_the_month_ends(on, visitor):
     wen = visitor("wen")
     for days, is_there in ((10, True), (11, False)):
         on(LAST - timedelta(days=days))
@@ -75,7 +75,7 @@ def test_meeting_duty_is_urgent_in_the_last_20_days_of_its_quarter_or_60_days_of
 
 
 @pytest.mark.both_engines
-def test_desk_shows_overdue_meetings_of_earlier_quarters_in_one_line(in_db, on, visitor):
+def test_dashboard_shows_overdue_meetings_of_earlier_quarters_in_one_line(in_db, on, visitor):
     in_db(lambda: final("东一", LAST, "party_day"))
     on(LAST + timedelta(days=5))
     feng = visitor("feng")
@@ -91,7 +91,7 @@ def test_desk_shows_overdue_meetings_of_earlier_quarters_in_one_line(in_db, on, 
 YESTERDAY = ago(1)
 
 
-def test_missing_records_are_listed_on_the_recorder_desk_and_grouped_if_many(as_recorder, person):
+def test_missing_records_are_listed_on_the_recorder_dashboard_and_grouped_if_many(as_recorder, person):
     bare()
     for days, kind in ((1, "party_day"), (-1, "joint_meeting"), (-40, "party_day")):
         published("东一", soon(days), title="不用记的", kinds=(kind,))
@@ -105,7 +105,7 @@ def test_missing_records_are_listed_on_the_recorder_desk_and_grouped_if_many(as_
     assert [lines(person(login), "查看明细") for login in ("jie", "hebo", "zhou")] == [[]] * 3
 
 
-def test_branch_desk_shows_its_quarter_with_links_to_start_missing_records(in_db, on, visitor):
+def test_branch_dashboard_shows_its_quarter_with_links_to_start_missing_records(in_db, on, visitor):
     on(LAST)
     in_db(lambda: final("东一", date(LAST.year, 4, 5), "party_day"))
     page = visitor("feng").open("/")
@@ -119,7 +119,7 @@ def test_branch_desk_shows_its_quarter_with_links_to_start_missing_records(in_db
 
 
 @pytest.mark.both_engines
-def test_office_desk_counts_branches_that_held_all_meetings_due_this_month(in_db, on, visitor):
+def test_office_dashboard_counts_branches_that_held_all_meetings_due_this_month(in_db, on, visitor):
     on(LAST)
     in_db(lambda: final("东一", LAST, "party_day"))
     assert "1 / 2 个支部6月已开齐" in visitor("lin").open("/").words
@@ -145,7 +145,7 @@ def test_start_time_of_a_provisional_event_is_not_shown_on_any_page(in_db, visit
 
 
 @pytest.mark.both_engines
-def test_desk_keeps_asking_for_the_record_of_an_old_meeting(in_db, visitor):
+def test_dashboard_keeps_asking_for_the_record_of_an_old_meeting(in_db, visitor):
     with in_db:
         bare()
         enable("东一", on=ago(800))
@@ -163,7 +163,7 @@ def test_desk_keeps_asking_for_the_record_of_an_old_meeting(in_db, visitor):
     assert "去年的主题党日" not in visitor("feng").open("/"), "the office did not use the system then"
 
 
-def test_desk_lists_a_reopened_record_separately_from_other_drafts(as_recorder, person):
+def test_dashboard_lists_a_reopened_record_separately_from_other_drafts(as_recorder, person):
     thursday, tuesday = date(2025, 3, 6), date(2025, 3, 11)
     meeting = loaded(final("东一", thursday, source=Source.WORKBOOK).id)
     reopen(meeting, "日期抄错")
@@ -183,7 +183,7 @@ def test_desk_lists_a_reopened_record_separately_from_other_drafts(as_recorder, 
     assert {line[-1] for line in lines(person("hebo"), "确认")} == {due, tuesday}, "a new correction is not late"
 
 
-def test_desk_asks_for_the_previous_yearbook_with_a_deadline_of_january_10(as_recorder, person):
+def test_dashboard_asks_for_the_previous_yearbook_with_a_deadline_of_january_10(as_recorder, person):
     for short in ("东一", "西一"):
         final(short, LAST)
     title, due = f"请报送{LAST.year}年支部工作手册", date(LAST.year + 1, 1, 10)
@@ -192,7 +192,7 @@ def test_desk_asks_for_the_previous_yearbook_with_a_deadline_of_january_10(as_re
     assert lines(person("lin"), "查看") == [(count, "东一、西一", f"/meetings/books?year={LAST.year}", None)]
 
 
-def test_due_task_moves_to_the_desk_of_the_branch_when_its_owner_dies(as_recorder, person):
+def test_due_task_moves_to_the_dashboard_of_the_branch_when_its_owner_dies(as_recorder, person):
     meeting = started()
     for owners, days in (("何炳坤、李丽华", 7), ("何炳坤", 8), ("李丽华", 1), ("何炳坤", 0), ("何炳坤", 0), ("甲", 0)):
         give_task(meeting, None, Task(text="量路", owner_name=owners, due_on=soon(days)))
@@ -215,7 +215,7 @@ def test_recorder_with_office_and_village_roles_still_sees_missed_branch_duties(
     assert "个支部6月已开齐" in page
 
 
-def test_desk_does_not_ask_for_the_record_of_a_party_day_already_recorded_under_a_later_date(in_db, on, visitor):
+def test_dashboard_does_not_ask_for_the_record_of_a_party_day_already_recorded_under_a_later_date(in_db, on, visitor):
     with in_db:
         for month in (5, 6):
             published("东一", date(LAST.year, month, 5), title=f"{month}月党日")
@@ -259,7 +259,7 @@ def test_village_leaves_the_correction_of_a_record_that_it_began_to_the_branch(i
     assert ["重新打开" in visitor(login).open("/") for login in ("feng", "liang")] == [True, False]
 
 
-def test_submitted_record_leaves_the_desk_of_a_single_branchs_clerk(in_db, visitor):
+def test_submitted_record_leaves_the_dashboard_of_a_single_branchs_clerk(in_db, visitor):
     with in_db:
         (meeting,) = start_record(outlined("东一", title="自己记的"), by=account("feng"), at=now())
         meeting.chair_id, meeting.state = member("何炳坤").id, MeetingState.AWAITING

@@ -1,4 +1,4 @@
-"""Desk lines about the faults of the night, a restore, and messages that failed."""
+"""Dashboard lines about the faults of the night, a restore, and messages that failed."""
 
 import re
 from contextlib import suppress
@@ -15,8 +15,8 @@ from tests.support.database import count_of
 from tests.support.days import stop_clock
 from tests.support.visitor import links_on
 from xiqiao.core.clock import now
+from xiqiao.core.dashboard import lines_of
 from xiqiao.core.db import db
-from xiqiao.core.desk import lines_of
 from xiqiao.files.disk import path_of
 from xiqiao.files.settings import DOCX
 from xiqiao.files.store import store_content, store_unlogged
@@ -60,7 +60,7 @@ def test_little_disk_space_is_named(alarm, monkeypatch):
     assert alarm().startswith("夜间检查发现问题：磁盘空间不足 ")
 
 
-def test_certificate_is_on_both_desks_for_21_days_but_in_the_chat_only_for_7(app, alarm, monkeypatch):
+def test_certificate_is_on_both_dashboards_for_21_days_but_in_the_chat_only_for_7(app, alarm, monkeypatch):
     monkeypatch.setitem(app.config, "SETTINGS", replace(app.config["SETTINGS"], certificate="/etc/ssl/town.pem"))
     for days, is_named, messages in ((21.5, False, 0), (20.5, True, 0), (6.5, True, 1)):
         monkeypatch.setattr(doctor, "certificate_expiry", lambda _path, days=days: now() + timedelta(days))
@@ -107,15 +107,19 @@ def test_computer_that_was_off_for_the_holidays_raises_no_alarm(alarm, monkeypat
 RESTORE = "数据退回到了较早的备份"
 
 
-def test_restore_is_on_two_desks_for_a_week_from_the_next_night(backup, run, in_db, visitor, monkeypatch):
+def test_restore_is_on_two_dashboards_for_a_week_from_the_next_night(backup, run, in_db, visitor, monkeypatch):
     assert run("backup", "restore", backup.name, "--yes")[0] == 0
     first_night = now() + timedelta(days=9)  # the server was off for the holidays
     for days, is_told in ((0, True), (6, True), (7, False)):
         stop_clock(monkeypatch, first_night + timedelta(days))
         in_db(nightly)
         for login in ("zhou", "axi"):
-            desk = visitor(login).open("/")
-            assert (RESTORE in desk, backup.name in desk, "夜间检查" in desk.words) == (is_told, is_told, False), login
+            dashboard = visitor(login).open("/")
+            assert (RESTORE in dashboard, backup.name in dashboard, "夜间检查" in dashboard.words) == (
+                is_told,
+                is_told,
+                False,
+            ), login
         assert RESTORE not in visitor("wen").open("/")
     assert in_db(lambda: count_of(Outbox)) == 0, "no chat reads that revoked cards work again"
 
@@ -123,19 +127,19 @@ def test_restore_is_on_two_desks_for_a_week_from_the_next_night(backup, run, in_
 def test_restore_has_its_own_line_and_advice_beside_a_fault(visitor, in_db):
     office = visitor("zhou")
     in_db(lambda: replace_night_faults([(RESTORED, "恢复了备份。"), (LOST_ATTACHMENTS, "单位 4")], at=now()))
-    desk = office.open("/")
-    assert ("请重新上传" in desk, "请找系统管理员" in desk) == (True, False)
-    path, anchor = links_on(desk, "/help/setup")[0].split("#")
+    dashboard = office.open("/")
+    assert ("请重新上传" in dashboard, "请找系统管理员" in dashboard) == (True, False)
+    path, anchor = links_on(dashboard, "/help/setup")[0].split("#")
     assert (unquote(anchor), f'id="{RESTORE}"' in office.open(path)) == (RESTORE, True)
 
 
 def test_other_faults_stay_unnamed_and_lead_to_the_manual(visitor, in_db):
     in_db(lambda: replace_night_faults([("审计链", "第 3 条被改过。")], at=now()))
     office = visitor("zhou")
-    desk = office.open("/")
-    assert "项待办 夜间检查发现问题 请找" in desk.words
-    assert "审计链" not in desk
-    path, anchor = links_on(desk, "/help/setup")[0].split("#")
+    dashboard = office.open("/")
+    assert "项待办 夜间检查发现问题 请找" in dashboard.words
+    assert "审计链" not in dashboard
+    path, anchor = links_on(dashboard, "/help/setup")[0].split("#")
     assert f'id="{unquote(anchor)}"' in office.open(path)
 
 
@@ -152,7 +156,7 @@ def test_readable_configuration_raises_an_alarm_only_in_an_open_folder(alarm, se
 
 
 @pytest.mark.both_engines
-def test_undelivered_messages_are_on_the_administrators_desk_until_each_is_settled(visitor, in_db):
+def test_undelivered_messages_are_on_the_administrators_dashboard_until_each_is_settled(visitor, in_db):
     with in_db:
         for state in (MessageState.FAILED, MessageState.UNKNOWN, MessageState.WAITING, MessageState.DONE):
             values = {"fault": "超时", "due_at": now(), "finished_at": None if state is MessageState.WAITING else now()}
@@ -161,9 +165,9 @@ def test_undelivered_messages_are_on_the_administrators_desk_until_each_is_settl
     assert "有通知没有发出" not in visitor("lin").open("/")
     assert administrator.open("/system").words.count("活动取消 台风 再发的是当时的原文") == 2
     for count, button in ((2, "1/dropping"), (1, "2/resending")):
-        desk = administrator.open("/")
-        assert f"有通知没有发出或不知是否送达 {count} 条" in desk.words
-        assert 'href="/system#messages"' in desk.html
+        dashboard = administrator.open("/")
+        assert f"有通知没有发出或不知是否送达 {count} 条" in dashboard.words
+        assert 'href="/system#messages"' in dashboard.html
         administrator.fill_in("/system", f"/system/messages/{button}")
     assert "有通知没有发出" not in administrator.open("/")
 
@@ -176,7 +180,7 @@ def test_auditor_is_told_of_tampering_but_not_of_other_faults(app, alarm):
     assert [login for login in ("aan", "ji", "zhou", "feng") if "审计链" in alarm(login)] == []
 
 
-def test_each_kind_of_tampering_leads_the_auditors_desk_after_a_night(visitor, in_db):
+def test_each_kind_of_tampering_leads_the_auditors_dashboard_after_a_night(visitor, in_db):
     with in_db:
         version_id = finalised("东一").versions[0].id
         file = store_unlogged(Inspected(b"as it was drawn", DOCX, None, None), "record.docx", by=None, at=now())
@@ -194,7 +198,7 @@ def test_each_kind_of_tampering_leads_the_auditors_desk_after_a_night(visitor, i
     with suppress(BackupFault):
         in_db(nightly)
     auditor = visitor("ashen")
-    desk = auditor.open("/")
-    assert set(re.findall(r"夜间检查发现问题：(\S+)", desk.words)) == {"日志保护", "审计链", "会议定稿", "定稿件"}
-    assert "项待办 夜间检查发现问题" in desk.words
-    assert "第 1 条的内容被改动过" in auditor.open(links_on(desk, "/system")[0])
+    dashboard = auditor.open("/")
+    assert set(re.findall(r"夜间检查发现问题：(\S+)", dashboard.words)) == {"日志保护", "审计链", "会议定稿", "定稿件"}
+    assert "项待办 夜间检查发现问题" in dashboard.words
+    assert "第 1 条的内容被改动过" in auditor.open(links_on(dashboard, "/system")[0])

@@ -1,4 +1,4 @@
-"""Desk lines about administration: accounts, roles, jobs and the log, and about the reader's own roles."""
+"""Dashboard lines about administration: accounts, roles, jobs and the log, and about the reader's own roles."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -16,8 +16,8 @@ from xiqiao.accounts.queries import STATES, awaits_role
 from xiqiao.audit.queries import head
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
+from xiqiao.core.dashboard import TodoItem, TodoSource, administration_todo
 from xiqiao.core.db import count_where, db, is_true
-from xiqiao.core.desk import TodoItem, TodoSource, administration_todo
 from xiqiao.core.display.formatting import first_five, one_or_many
 from xiqiao.core.roles import ADMINISTRATORS, OFFICE, TOWN_WIDE, Role
 from xiqiao.home.settings import ROLE_ENDS_WITHIN
@@ -150,7 +150,7 @@ def _posts_without_role(account: Person, on: date) -> Select[Post]:
 
 
 def _missing_role_lines(account: Account) -> Iterator[TodoItem]:
-    """Explain to a 书记 without a role why the desk is empty."""
+    """Explain to a 书记 without a role why the dashboard is empty."""
     for post in db.session.scalars(_posts_without_role(account, today())):
         title = f"您任{post.unit.short_name}书记，待授权"
         detail = f"{local_grantor_label()}授权以后，这里会列出要办的事"

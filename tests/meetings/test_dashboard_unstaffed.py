@@ -14,10 +14,10 @@ from xiqiao.accounts.grants.office_access import end_office_access
 from xiqiao.accounts.grants.queries import units_looked_after
 from xiqiao.accounts.models import ActivationSlip
 from xiqiao.core.clock import now, today
+from xiqiao.core.dashboard import lines_of
 from xiqiao.core.db import db
-from xiqiao.core.desk import lines_of
 from xiqiao.core.roles import Role
-from xiqiao.meetings import desk
+from xiqiao.meetings import dashboard
 from xiqiao.meetings.models import MeetingState, Source, Task
 from xiqiao.meetings.records.creation import outline_of
 from xiqiao.meetings.workflow.actions import finalise_external
@@ -25,7 +25,7 @@ from xiqiao.meetings.workflow.actions import finalise_external
 
 @pytest.fixture
 def details(as_recorder, person):
-    """`details("feng", "待签字")`: the details of her desk's lines with these words in their title."""
+    """`details("feng", "待签字")`: the details of her dashboard's lines with these words in their title."""
     return lambda login, words: [line.detail for line in lines_of(person(login)) if words in line.title]
 
 
@@ -54,8 +54,8 @@ def test_reminder_reaches_the_village_or_says_that_it_reaches_nobody(in_db, visi
     zhou = visitor("zhou")
     reached, unreached = (zhou.open(zhou.post(path, status=303).location) for path in paths)
     assert ("已提醒东二" in reached, "已提醒西一" in unreached, "西一没有人能登录" in unreached) == (True, False, True)
-    desks = [visitor(login).open("/") for login in ("wen", "liang", "feng", "zhou")]
-    assert ["周小敏已提醒东二" in desk for desk in desks] == [True, True, False, False]
+    dashboards = [visitor(login).open("/") for login in ("wen", "liang", "feng", "zhou")]
+    assert ["周小敏已提醒东二" in dashboard for dashboard in dashboards] == [True, True, False, False]
 
 
 @pytest.mark.both_engines
@@ -85,7 +85,7 @@ def test_office_is_told_of_a_late_correction_until_it_is_final(details, monkeypa
     meeting = loaded(final("东一", ago(90), source=Source.WORKBOOK).id)
     reopen(meeting, "抄错")
     assert details("zhou", "还没有定稿") == []
-    monkeypatch.setattr(desk, "today", lambda: soon(30))
+    monkeypatch.setattr(dashboard, "today", lambda: soon(30))
     assert [detail[:2] for detail in details("zhou", "还没有定稿")] == ["东一"]
     finalise_external(meeting, by=None, at=now())
     assert details("zhou", "还没有定稿") == []
@@ -103,7 +103,7 @@ def test_village_is_led_to_the_missing_record_of_a_guest_after_the_host_has_reco
     assert path not in wen.open("/")
 
 
-def test_desk_statements_do_not_grow_with_the_number_of_branches(in_db, visitor, statements):
+def test_dashboard_statements_do_not_grow_with_the_number_of_branches(in_db, visitor, statements):
     with in_db:
         bare()
         enable("东一", "东二")

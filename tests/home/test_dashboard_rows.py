@@ -10,9 +10,9 @@ from xiqiao.calendar.days.texts import short_day, time_text
 from xiqiao.calendar.models import EventState, NoticeKind
 from xiqiao.calendar.reminders.queries import Notice
 from xiqiao.core.clock import now
-from xiqiao.core.desk import meeting_todo
+from xiqiao.core.dashboard import meeting_todo
 from xiqiao.core.display.formatting import moment
-from xiqiao.home.desk_rows import change_row, event_row, next_change_text, next_event_text, split_todos
+from xiqiao.home.dashboard_rows import change_row, event_row, next_change_text, next_event_text, split_todos
 
 ITEMS = {"d": {"due": date(2027, 1, 5)}, "f": {"is_first": True}, "-": {}}
 

@@ -1,4 +1,4 @@
-"""Lines of the desk about drafts, moved events and holidays."""
+"""Lines of the dashboard about drafts, moved events and holidays."""
 
 from datetime import date
 
@@ -9,14 +9,14 @@ from tests.calendar.notice_texts import enter_notice
 from tests.support.actions import plan_event
 from tests.support.cast import one, unit
 from tests.support.days import soon
-from xiqiao.calendar import desk
+from xiqiao.calendar import dashboard
 from xiqiao.calendar.bulk.models import ActEvent, ActEventState
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 
 
-def test_branch_desk_lists_events_needing_a_time_and_place_by_urgency(todo):
+def test_branch_dashboard_lists_events_needing_a_time_and_place_by_urgency(todo):
     db.session.execute(update(Event).values(window_since=None, window_until=None))
     later, urgent, _ = (plan_event(drawn_up(day=soon(days), title=f"第{days}天")) for days in (3, 4, 5))
     for event, days in ((later, 9), (urgent, 8), (published(), 7)):
@@ -35,7 +35,7 @@ def test_invitation_to_an_open_day_is_due_at_the_end_of_its_period(todo):
     assert [(detail, due) for _, detail, _, due in todo("liang", "待答复")] == [("下周、本季", soon(5))]
 
 
-def test_desk_asks_for_a_lecturer_if_a_bulk_move_removed_the_previous_one(todo):
+def test_dashboard_asks_for_a_lecturer_if_a_bulk_move_removed_the_previous_one(todo):
     act_begun()
     row = one(ActEvent)
     row.state, row.has_lost_lecturer = ActEventState.DONE, True
@@ -45,9 +45,9 @@ def test_desk_asks_for_a_lecturer_if_a_bulk_move_removed_the_previous_one(todo):
     assert todo("feng", "还缺") == []
 
 
-def test_desk_asks_for_the_next_holiday_notice_from_november_until_it_is_complete(without_2027, todo, monkeypatch):
+def test_dashboard_asks_for_the_next_holiday_notice_from_november_until_it_is_complete(without_2027, todo, monkeypatch):
     def asked(*day, login="lin"):
-        monkeypatch.setattr(desk, "today", lambda: date(*day))
+        monkeypatch.setattr(dashboard, "today", lambda: date(*day))
         return [" ".join(line[:3]) for line in todo(login, "放假")]
 
     assert asked(2026, 10, 31) == asked(2025, 12, 20) == asked(2026, 11, 1, login="zhou") == []
@@ -61,7 +61,7 @@ def test_desk_asks_for_the_next_holiday_notice_from_november_until_it_is_complet
     assert asked(2026, 12, 20) == [], "that a festival is worked is an answer too"
 
 
-def test_desk_of_the_clerk_has_a_link_to_the_replies_for_todays_party_day(todo):
+def test_dashboard_of_the_clerk_has_a_link_to_the_replies_for_todays_party_day(todo):
     event = published(day=today(), title="今日党日", **whole_days())
     for other in ({"unit": "东二"}, {"day": soon(1)}, {"kinds": ["talk"]}):
         published(title="今日别的", **{"day": today()} | whole_days() | other)
@@ -69,7 +69,7 @@ def test_desk_of_the_clerk_has_a_link_to_the_replies_for_todays_party_day(todo):
     assert todo("hebo", "今日") == []
 
 
-def test_draft_of_a_series_leaves_the_desk_a_week_after_its_window(todo):
+def test_draft_of_a_series_leaves_the_dashboard_a_week_after_its_window(todo):
     db.session.execute(update(Event).values(window_since=None, window_until=None))
     for days in (7, 8):
         event = plan_event(drawn_up(title=f"过了{days}天"))

@@ -1,4 +1,4 @@
-"""Desk items (我的工作台) of the appraisal, for judges, units, the office and those who confirm its decisions."""
+"""Dashboard items (我的工作台) of the appraisal, for judges, units, the office and those who confirm its decisions."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -7,7 +7,7 @@ from itertools import chain
 from flask import url_for
 
 from xiqiao.accounts.models import Account
-from xiqiao.appraisal.desk_queries import (
+from xiqiao.appraisal.dashboard_queries import (
     applications_with_villages,
     corrected_stations,
     open_applications,
@@ -46,8 +46,8 @@ from xiqiao.appraisal.visits.actions import own_visits
 from xiqiao.calendar.days.texts import short_day, time_text
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import start_of_day, today
+from xiqiao.core.dashboard import TodoItem, TodoSource, appraisal_todo
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, appraisal_todo
 from xiqiao.core.display.formatting import day, first_five, one_or_many
 from xiqiao.core.labels import TownText
 from xiqiao.core.roles import CONFIRMERS, LOCAL, OFFICE
@@ -161,7 +161,7 @@ def _withdrawal_items(account: Account) -> Iterator[TodoItem]:
 
 
 def _stand_in_items(_account: Account) -> Iterator[TodoItem]:
-    """Yield the applications that nobody in their village can review, and that would be on no desk otherwise."""
+    """Yield the applications that nobody in their village can review, and that would be on no dashboard otherwise."""
     paths = set(db.session.scalars(paths_with_heads(today())))
     applications = db.session.execute(applications_with_villages())
     unattended = grouped_rows(
@@ -279,7 +279,7 @@ def _amendment_items(round_: Round) -> Iterator[TodoItem]:
     if voided_count:
         url = url_for("round.show", round_id=round_.id)
         yield item(f"{voided_count} 个站点的星级待重新确定，变了的要发更正公告", action="确定星级", url=url)
-    elif not waiting_sign_off(round_, Stage.NOTICE):  # a prepared one is on the desks of those who confirm it
+    elif not waiting_sign_off(round_, Stage.NOTICE):  # a prepared one is on the dashboards of those who confirm it
         url = url_for("publication_amendment.index", round_id=round_.id)
         yield item(f"{unpublished_count} 个站点的星级有变动，请发更正公告", action="办理", url=url)
 

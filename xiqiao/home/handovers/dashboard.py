@@ -1,4 +1,4 @@
-"""Desk lines about 交接: handovers that are open, done or still needed."""
+"""Dashboard lines about 交接: handovers that are open, done or still needed."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
@@ -11,8 +11,8 @@ from xiqiao.accounts.grants.role_differences import differences
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.core.authority import Person, holds_any, verdict
 from xiqiao.core.clock import start_of_day, today
+from xiqiao.core.dashboard import TodoItem, TodoSource, administration_todo, folded
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, administration_todo, folded
 from xiqiao.core.display.formatting import day, first_five, one_or_many
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.cache import cached

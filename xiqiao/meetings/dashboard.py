@@ -1,4 +1,4 @@
-"""Lines of the desk (工作台) about records, owed meetings and yearbooks, each with its query."""
+"""Lines of the dashboard (工作台) about records, owed meetings and yearbooks, each with its query."""
 
 from collections import Counter
 from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
@@ -17,8 +17,8 @@ from xiqiao.calendar.days.working_days import add_working_days
 from xiqiao.calendar.models import Event
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import local_day, now, today
+from xiqiao.core.dashboard import TodoItem, TodoSource, folded, meeting_todo, split_by_age
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, folded, meeting_todo, split_by_age
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import BRANCH, LOCAL, OFFICE
 from xiqiao.core.storage.cache import cached
@@ -36,10 +36,10 @@ from xiqiao.meetings.models import OPEN, Meeting, MeetingState, MeetingVersion, 
 from xiqiao.meetings.policy import is_insider, is_kept_in
 from xiqiao.meetings.queries import load_relations
 from xiqiao.meetings.records.earlier_versions import ReadableVersions
-from xiqiao.meetings.settings import FINAL_WITHIN, LINES_ON_DESK, OLDEST_MEETING, YEARBOOK_DAY
-from xiqiao.meetings.tasks.desk import TASK_SOURCES
+from xiqiao.meetings.settings import FINAL_WITHIN, LINES_ON_DASHBOARD, OLDEST_MEETING, YEARBOOK_DAY
+from xiqiao.meetings.tasks.dashboard import TASK_SOURCES
 from xiqiao.meetings.unit_queries import is_branch_or_group, names_looked_after, only_branch, served_paths
-from xiqiao.meetings.workflow.desk import REGISTRATION_SOURCE
+from xiqiao.meetings.workflow.dashboard import REGISTRATION_SOURCE
 from xiqiao.meetings.workflow.queries import awaiting_records, is_chair_offline, records_by_day, records_to_confirm
 from xiqiao.meetings.workflow.readiness import is_late
 from xiqiao.meetings.workflow.sheets import ids_with_current_sheet
@@ -128,7 +128,7 @@ def _kind_counts_text(duties: Sequence[Duty], board: DutyBoard | None) -> str:
 
 
 def _duties_url(duties: Sequence[Duty], branch: Unit | None, on: date) -> str:
-    """Return the link to a board with these duties. The desk itself has a branch's board of the present quarter."""
+    """Return the link to a board with these duties. The dashboard itself has a branch's board of this quarter."""
     arguments = arguments_to_show(duties, on)
     if branch is None:
         return url_for("duty.index", **arguments)
@@ -244,7 +244,7 @@ def _event_lines(events: Sequence[Event], unit_names: Mapping[int, str]) -> Sequ
         due = _deadline(event.last_possible_day)
         lines.append(meeting_todo(f"请记录：{event.title}", detail, "填写记录", url, due=due))
         labels.append(names or event.title)
-    most = 1 if unit_names or lines[0].is_old else LINES_ON_DESK
+    most = 1 if unit_names or lines[0].is_old else LINES_ON_DASHBOARD
     return folded(lines, "{} 次会议未记录", first_five(dict.fromkeys(labels)), most=most)
 
 
@@ -275,7 +275,7 @@ def _draft_lines(account: Account) -> Iterator[TodoItem]:
         else:
             drafts.append(meeting)
     for lines in split_by_age(corrections, lambda line: line.due):
-        yield from folded(lines, "{} 份会议记录待修改", "退回修改或者重新打开的", most=LINES_ON_DESK)
+        yield from folded(lines, "{} 份会议记录待修改", "退回修改或者重新打开的", most=LINES_ON_DASHBOARD)
     for group in split_by_age(drafts, lambda draft: _deadline(draft.day)):
         yield from _unfinished_lines(group)
     if submitted:

@@ -1,4 +1,4 @@
-"""To-do items about matters, for the personal desk and for the town overview (全镇概览)."""
+"""To-do items about matters, for the personal dashboard and for the town overview (全镇概览)."""
 
 from collections.abc import Iterator, Sequence
 from datetime import date
@@ -12,9 +12,9 @@ from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import working_days_before
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
+from xiqiao.core.dashboard import TodoItem, TodoSource, first_current_day, is_old, matter_todo, split_by_age
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, first_current_day, is_old, matter_todo, split_by_age
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.statements import Rows, built_once

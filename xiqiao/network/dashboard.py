@@ -10,8 +10,8 @@ from xiqiao.accounts.grants.queries import local_units_looked_after
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
+from xiqiao.core.dashboard import TodoItem, TodoSource, is_old, organisation_todo
 from xiqiao.core.db import db
-from xiqiao.core.desk import TodoItem, TodoSource, is_old, organisation_todo
 from xiqiao.core.display.formatting import first_five, one_or_many
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.members.models import Member, Post, Visit
@@ -67,7 +67,7 @@ def _visits_due(person: Person, until: date) -> Select[Visit]:
 
 
 def _visit_items(person: Person) -> Iterator[TodoItem]:
-    """Yield one item for all due visits. The desk calls this only if `_visits_due` finds at least one."""
+    """Yield one item for all due visits. The dashboard calls this only if `_visits_due` finds at least one."""
     visits = db.session.scalars(_visits_due(person, _notice_until(today()))).all()
     visits = sorted(visits, key=lambda visit: is_old(visit.planned_for))
     names = first_five(visit.member.name for visit in visits if visit.member)
@@ -77,7 +77,7 @@ def _visit_items(person: Person) -> Iterator[TodoItem]:
 
 
 def _notice_until(on: date) -> date:
-    """Return the last planned day of the visits that the desk announces on that day."""
+    """Return the last planned day of the visits that the dashboard announces on that day."""
     return on + timedelta(days=in_force(VISIT_NOTICE))
 
 
