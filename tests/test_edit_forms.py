@@ -99,7 +99,7 @@ def is_saved(client, form, **typed):
     return client.post(form.action, data=MultiDict(pairs)).status_code == 303
 
 
-def form_faults(endpoint, path, clients, changed_columns):
+def form_errors(endpoint, path, clients, changed_columns):
     client = next((client for client in clients if path and form_at(client, path) is not None), None)
     if client is None:
         yield "has no example that opens"
@@ -112,12 +112,12 @@ def form_faults(endpoint, path, clients, changed_columns):
     yield from (f"saving changed {name}" for name in changed_columns - STAMPS.keys())
     for field in form.xpath(".//textarea | .//input[@type='text' or @type='tel' or @type='number' or @type='url']"):
         is_tried = not (field.value or "").strip() and (endpoint, field.name) not in EXEMPT_FIELDS
-        if is_tried and (fault := field_fault(client, path, field.name)):
-            yield f"{field.name} {fault}"
+        if is_tried and (error := field_error(client, path, field.name)):
+            yield f"{field.name} {error}"
 
 
-def field_fault(client, path, name):
-    """Fill an empty field and empty it again. Return the fault, or ""; a refusal drops nothing, so it is none."""
+def field_error(client, path, name):
+    """Fill an empty field and empty it again. Return the error, or ""; a refusal drops nothing, so it is none."""
     form = form_at(client, path)
     if not any(is_saved(client, form, **{name: text}) for text in TEXTS):
         return ""
@@ -148,10 +148,10 @@ def test_edit_forms_store_what_is_typed_and_nothing_else(app, in_db, visitor, ch
     rules = [rule for rule in app.url_map.iter_rules() if rule.rule.endswith("/edit") and not rule.build_only]
     paths = in_db(lambda: {rule.endpoint: example_path(rule) for rule in rules})
     clients = [visitor(login).client for login in LOGINS]
-    faults = [
-        f"{endpoint} ({path}): {fault}"
+    errors = [
+        f"{endpoint} ({path}): {error}"
         for endpoint, path in paths.items()
-        for fault in form_faults(endpoint, path, clients, changed_columns)
+        for error in form_errors(endpoint, path, clients, changed_columns)
     ]
     assert paths.keys() > EXAMPLES.keys()
-    assert not faults, "\n".join(faults)
+    assert not errors, "\n".join(errors)

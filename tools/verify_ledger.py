@@ -25,7 +25,7 @@ canonical = json.JSONEncoder(ensure_ascii=False, sort_keys=True, separators=(","
 
 
 class Broken(Exception):
-    """Fault of a line. The message follows the number of the line."""
+    """Error of a line. The message follows the number of the line."""
 
 
 def checked_hash(line: bytes, number: int, prev: str) -> str:
@@ -65,8 +65,8 @@ def verify(path: Path, head_seq: int | None, head_hash: str | None) -> int:
         while line := file.readline(LONGEST_LINE):
             try:
                 prev = checked_hash(line, count + 1, prev)
-            except Broken as fault:
-                print(f"审计日志有问题：第 {count + 1} 行{fault}。它之前的 {count} 条首尾相接。")
+            except Broken as error:
+                print(f"审计日志有问题：第 {count + 1} 行{error}。它之前的 {count} 条首尾相接。")
                 return 1
             count += 1
             if prev == head_hash:

@@ -53,7 +53,7 @@ def mkdir_command(folder: Path) -> str:
     return f"install -d -o {user_name(os.geteuid())} -m 700 {shlex.quote(str(folder))}"
 
 
-def owner_fault(folder: Path, paths: set[Path] | None = None) -> str:
+def owner_error(folder: Path, paths: set[Path] | None = None) -> str:
     """Return a sentence about a file that another user owns, with the remedy; "" if there is none.
 
     It looks two levels deep into `paths`, by default into the folder. Root is taken to act for the owner of the folder.

@@ -10,7 +10,7 @@ import pytest
 from sqlalchemy import text
 from sqlalchemy.exc import DBAPIError
 
-from xiqiao.audit.queries import first_fault, head
+from xiqiao.audit.queries import first_error, head
 from xiqiao.audit.record import audit_log
 from xiqiao.core.db import db
 from xiqiao.core.storage.engine import sqlite_driver
@@ -135,9 +135,9 @@ def test_audit_log_verification_names_the_first_tampered_entry(context, engine):
     for name, (statement, words) in (TAMPERED | (SQLITE_TAMPERED if engine == "sqlite" else {})).items():
         drop_guards(engine)
         db.session.execute(text(statement))
-        assert words in (first_fault() or ""), name
+        assert words in (first_error() or ""), name
         db.session.rollback()
-        assert first_fault() is None, name
+        assert first_error() is None, name
 
 
 def test_verify_command_reports_whether_the_chain_is_intact(app, engine):
@@ -158,7 +158,7 @@ def test_verify_command_reports_whether_the_chain_is_intact(app, engine):
 def test_empty_audit_log_passes_verification(context, engine):
     drop_guards(engine)
     db.session.execute(text("DELETE FROM audit_entry"))
-    assert first_fault() is None
+    assert first_error() is None
 
 
 def test_audit_entry_is_rolled_back_with_its_transaction(context):
@@ -169,4 +169,4 @@ def test_audit_entry_is_rolled_back_with_its_transaction(context):
     assert head() == former_head
     audit_log("backup.made", by=None, name="y", octets=1)
     db.session.commit()
-    assert first_fault() is None
+    assert first_error() is None

@@ -29,11 +29,11 @@ def filled(template: bytes, mark: str = "", **values) -> list[str]:
 
 
 def test_unsafe_word_template_is_refused_with_advice():
-    for fault, (content, sentence) in hostile().items():
+    for error, (content, sentence) in hostile().items():
         with pytest.raises(RuleBroken, match=sentence) as refused:
             refuse_unsafe_template(content)
-            pytest.fail(f"taken: {fault}")
-        assert refused.value.field == "file", fault
+            pytest.fail(f"taken: {error}")
+        assert refused.value.field == "file", error
 
 
 def test_word_template_with_a_hyperlink_or_page_number_is_accepted():

@@ -79,7 +79,7 @@ def with_fields(field: str, *codes: str) -> bytes:
 
 @cache
 def hostile() -> dict[str, tuple[bytes, str]]:
-    """Return hostile files by their fault, each with a word of the sentence that refuses it."""
+    """Return hostile files by their error, each with a word of the sentence that refuses it."""
     template = word("西樵镇")
     packed_at = template.index(b"word/document.xml") + len(b"word/document.xml")
     return {

@@ -42,7 +42,7 @@ def message() -> Outbox:
 
 
 def sent_now() -> tuple[MessageState, str | None]:
-    """Send the message without waiting until it is due. Return its state and its fault."""
+    """Send the message without waiting until it is due. Return its state and its error."""
     one(Outbox).due_at = now()
     db.session.commit()
     assert send_next_message()

@@ -33,7 +33,7 @@ PHOTOGRAPHS = os.environ.get("PHOTOGRAPHS") == "1"
 #: Number of photographs of each story.
 TAKEN: Counter[str] = Counter()
 PHONE, DESKTOP = "360x740", "1280x800"
-#: Messages on the console that are no faults: refusals, requests that ended with their page, a server without https.
+#: Messages on the console that are no errors: refusals, requests that ended with their page, a server without https.
 REFUSAL = re.compile(
     r"status of 4\d\d|Response Status Error Code 4\d\d|htmx:(sendAbort|afterRequest)|Cross-Origin-Opener-Policy"
 )
@@ -66,7 +66,7 @@ class BrowserUser:
 
     def __init__(self, browser: Browser, house: Server, story: str, size: str = DESKTOP, **options: Any) -> None:
         self.house, self.story, self.size = house, story, size
-        self.faults: list[str] = []
+        self.errors: list[str] = []
         self.forgiven: tuple[str, ...] = ()  # what the browser may say in this story
         self.context: BrowserContext = browser.new_context(
             base_url=house.address, viewport=measures(size), locale="zh-CN", timezone_id="Asia/Shanghai", **options
@@ -78,7 +78,7 @@ class BrowserUser:
         self.has_scripts = options.get("java_script_enabled", True)
 
     def _watch(self, page: Page) -> None:
-        page.on("pageerror", lambda error: self.faults.append(f"page error: {error}"))
+        page.on("pageerror", lambda error: self.errors.append(f"page error: {error}"))
         page.on("console", self._hear)
         page.on("response", self._answered)
         page.on("request", self._asked)
@@ -89,22 +89,22 @@ class BrowserUser:
         if "Content Security Policy" in message.text or (
             message.type in ("error", "warning") and not REFUSAL.search(message.text)
         ):
-            self.faults.append(f"console: {message.text}")
+            self.errors.append(f"console: {message.text}")
 
     def _answered(self, response: Response) -> None:
         if response.status >= 500:
-            self.faults.append(f"{response.status} from {response.url}")
+            self.errors.append(f"{response.status} from {response.url}")
 
     def _asked(self, request: Request) -> None:
         if not request.url.startswith((self.house.address, "data:", "blob:")):
-            self.faults.append(f"request to another host: {request.url}")
+            self.errors.append(f"request to another host: {request.url}")
 
     @contextmanager
     def without_network(self) -> Iterator[None]:
         """Cut the network meanwhile."""
         self.context.set_offline(True)
         yield
-        self.faults = [fault for fault in self.faults if not NO_NETWORK.search(fault)]
+        self.errors = [error for error in self.errors if not NO_NETWORK.search(error)]
         self.context.set_offline(False)
 
     def on_a_slow_line(self) -> BrowserUser:
@@ -114,8 +114,8 @@ class BrowserUser:
 
     def close(self) -> None:
         self.context.close()
-        faults = [fault for fault in self.faults if not any(words in fault for words in self.forgiven)]
-        assert not faults, "\n".join(faults)
+        errors = [error for error in self.errors if not any(words in error for words in self.forgiven)]
+        assert not errors, "\n".join(errors)
 
     def enter(self, login: str) -> BrowserUser:
         let_in(self.context, self.house, login)
@@ -197,7 +197,7 @@ class BrowserUser:
         self.look(name)
         if self.has_scripts:
             self.examine(name)
-        assert not self.faults, "\n".join(self.faults)
+        assert not self.errors, "\n".join(self.errors)
 
     def look(self, name: str) -> None:
         """Photograph the page for whoever asked for it."""
@@ -227,7 +227,7 @@ class BrowserUser:
         return bool(self.page.evaluate("document.scrollingElement.scrollWidth > document.scrollingElement.clientWidth"))
 
     def axe(self, rules: dict[str, Any]) -> list[str]:
-        """Return a line for each fault. The script is evaluated, since the content policy refuses its tag."""
+        """Return a line for each error. The script is evaluated, since the content policy refuses its tag."""
         if not self.page.evaluate("'axe' in window"):
             self.page.evaluate(AXE_SCRIPT)
         examine = "async options => (await axe.run(document, options)).violations"

@@ -34,7 +34,7 @@
 
   const controls = [...document.querySelectorAll('input, select, textarea, button, .button')]
     .map(control => [control, control.getBoundingClientRect()]);
-  const faults = [];
+  const errors = [];
   for (const [block, { words, boxes, wraps }] of blocks) {
     const width = Math.max(...boxes.map(box => box.right)) - Math.min(...boxes.map(box => box.left));
     const { fontSize, webkitLineClamp } = getComputedStyle(block);
@@ -45,8 +45,8 @@
     const isCovered = !isSign && controls.some(([control, area]) => boxes.some(box => overlap(box, area))
       && !control.contains(block) && isShown(control) && layerOf(control.parentElement) === layerOf(block));
     if ((isNarrow || isCovered) && isShown(block)) {
-      faults.push(`${isCovered ? 'under a control' : 'in a narrow column'}: ${words.slice(0, 30)}`);
+      errors.push(`${isCovered ? 'under a control' : 'in a narrow column'}: ${words.slice(0, 30)}`);
     }
   }
-  return faults;
+  return errors;
 }

@@ -11,12 +11,12 @@ CRUSHED_TEXT = Path(__file__).with_name("crushed_text.js").read_text("utf-8")
 
 def crushed_texts(page):
     """Return a line for each text that is crushed at the present width."""
-    return [f"{page.viewport_size['width']} px, {fault}" for fault in page.evaluate(CRUSHED_TEXT)]
+    return [f"{page.viewport_size['width']} px, {error}" for error in page.evaluate(CRUSHED_TEXT)]
 
 
 def crushed_at_any_width(page):
-    faults = []
+    errors = []
     for size in SIZES:
         page.set_viewport_size(measures(size))
-        faults += crushed_texts(page)
-    return faults
+        errors += crushed_texts(page)
+    return errors

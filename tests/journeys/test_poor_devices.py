@@ -17,7 +17,7 @@ def test_marks_are_saved_even_if_indexeddb_cannot_be_opened(walker, house):
     begun(gu)
     tap(gu, "无障碍与适老", "B")
     line(gu, "已保存")
-    gu.faults = []
+    gu.errors = []
     assert marks_of(house.app) == {"无障碍与适老": "B"}
 
 

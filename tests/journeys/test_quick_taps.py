@@ -152,8 +152,8 @@ def test_failed_file_is_named_and_does_not_block_the_next(walker, house):
     feng = opened(walker, house, places.attachments)
     feng.forgiven = ("500", "ERR_FAILED")
     feng.page.evaluate("() => { xiqiao.longer = () => 0; }")
-    faults = [{"status": 500, "headers": {"X-Xiqiao": "1"}}] * 3  # a route that expires would race with the next upload
-    feng.page.route("**/files", lambda route: route.fulfill(**faults.pop()) if faults else route.continue_())
+    errors = [{"status": 500, "headers": {"X-Xiqiao": "1"}}] * 3  # a route that expires would race with the next upload
+    feng.page.route("**/files", lambda route: route.fulfill(**errors.pop()) if errors else route.continue_())
     choose(feng, "#file", *PAGES[:2])
     feng.sees("已添加 1 个")
     feng.sees(f"{NAMES[0]}：传了几次都没有传上去")

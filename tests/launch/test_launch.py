@@ -320,14 +320,14 @@ def test_time_limit_interrupts_a_regular_expression_and_a_waiting_call(new_insta
     assert status_of(port, "/readyz") == 200
 
 
-def test_launcher_exits_with_a_fault_if_the_worker_dies(launched_with_jobs, process_count):
+def test_launcher_exits_with_an_error_if_the_worker_dies(launched_with_jobs, process_count):
     started, port, said = launched_with_jobs(lambda: sys.exit(3))
     started.join(PATIENCE)
     assert (started.exitcode, is_listening(port)) == (1, False)
     assert "意外结束" in said.read_text("utf-8")
 
 
-def test_single_process_exits_with_a_fault_if_its_server_dies(launched_with_jobs, monkeypatch):
+def test_single_process_exits_with_an_error_if_its_server_dies(launched_with_jobs, monkeypatch):
     monkeypatch.setenv("XIQIAO_PROCESSES", "1")
     monkeypatch.setattr(single_process, "serve_until", lambda *_: 1 / 0)
     started, _, said = launched_with_jobs()

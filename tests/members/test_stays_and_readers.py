@@ -135,8 +135,8 @@ def test_page_stays_with_the_last_of_several_branches_of_one_kind(context):
     assert [holder.branch_id for holder in (mover, visiting, mistaken)] == [market.id, *[unit(ESTATE).id] * 2]
 
 
-@pytest.mark.parametrize("mending", ["upgrade", "night"])
-def test_stored_pages_return_to_the_keeping_branch(app, in_db, mending):
+@pytest.mark.parametrize("repairing", ["upgrade", "night"])
+def test_stored_pages_return_to_the_keeping_branch(app, in_db, repairing):
     with in_db:
         standings = {}
         for row in TABLE:
@@ -146,7 +146,7 @@ def test_stored_pages_return_to_the_keeping_branch(app, in_db, mending):
                 holder.branch_id = unit(HOST if row[2] == NEVER else ESTATE).id
         db.session.flush()
         staff("leaver", HOST, Role.MEMBER, holder=member(f"莫{ENDED}{NOW}{NEVER}"))
-    if mending == "upgrade":
+    if repairing == "upgrade":
         assert app.test_cli_runner().invoke(args=["upgrade"]).exit_code == 0
     else:
         in_db(nightly)

@@ -1,4 +1,4 @@
-"""Dashboard lines about the faults of the night, a restore, and messages that failed."""
+"""Dashboard lines about the errors of the night, a restore, and messages that failed."""
 
 import re
 from contextlib import suppress
@@ -24,8 +24,8 @@ from xiqiao.files.uploads import Inspected
 from xiqiao.jobs.models import MessageState, Outbox
 from xiqiao.meetings.documents.models import FinalDocument
 from xiqiao.operations import doctor
-from xiqiao.operations.faults import BackupFault
-from xiqiao.operations.job_status import LOST_ATTACHMENTS, RESTORED, replace_night_faults
+from xiqiao.operations.errors import BackupError
+from xiqiao.operations.job_status import LOST_ATTACHMENTS, RESTORED, replace_night_problems
 from xiqiao.operations.nightly import nightly
 
 
@@ -42,7 +42,7 @@ def alarm(app, person):
 
 def test_failed_backup_is_named_without_paths_until_a_good_night(app, alarm, monkeypatch, tmp_path):
     monkeypatch.setitem(app.config, "SETTINGS", replace(app.config["SETTINGS"], backup_folder=str(tmp_path / "disk")))
-    with pytest.raises(BackupFault):
+    with pytest.raises(BackupError):
         nightly()
     assert alarm() == (
         "夜间检查发现问题：备份失败、备份磁盘不能用或空间不足 "
@@ -75,7 +75,7 @@ def test_unreadable_certificate_is_named_without_its_path_until_the_setting_goes
         nightly()
         assert "证书将到期、已到期或读不出" in alarm()
         assert path.name not in alarm()
-    assert count_of(Outbox) == 0, "it is a warning, not a fault"
+    assert count_of(Outbox) == 0, "it is a warning, not an error"
     monkeypatch.setitem(app.config, "SETTINGS", replace(app.config["SETTINGS"], certificate=""))
     nightly()
     assert alarm() == ""
@@ -124,17 +124,17 @@ def test_restore_is_on_two_dashboards_for_a_week_from_the_next_night(backup, run
     assert in_db(lambda: count_of(Outbox)) == 0, "no chat reads that revoked cards work again"
 
 
-def test_restore_has_its_own_line_and_advice_beside_a_fault(visitor, in_db):
+def test_restore_has_its_own_line_and_advice_beside_an_error(visitor, in_db):
     office = visitor("zhou")
-    in_db(lambda: replace_night_faults([(RESTORED, "恢复了备份。"), (LOST_ATTACHMENTS, "单位 4")], at=now()))
+    in_db(lambda: replace_night_problems([(RESTORED, "恢复了备份。"), (LOST_ATTACHMENTS, "单位 4")], at=now()))
     dashboard = office.open("/")
     assert ("请重新上传" in dashboard, "请找系统管理员" in dashboard) == (True, False)
     path, anchor = links_on(dashboard, "/help/setup")[0].split("#")
     assert (unquote(anchor), f'id="{RESTORE}"' in office.open(path)) == (RESTORE, True)
 
 
-def test_other_faults_stay_unnamed_and_lead_to_the_manual(visitor, in_db):
-    in_db(lambda: replace_night_faults([("审计链", "第 3 条被改过。")], at=now()))
+def test_other_errors_stay_unnamed_and_lead_to_the_manual(visitor, in_db):
+    in_db(lambda: replace_night_problems([("审计链", "第 3 条被改过。")], at=now()))
     office = visitor("zhou")
     dashboard = office.open("/")
     assert "项待办 夜间检查发现问题 请找" in dashboard.words
@@ -172,9 +172,9 @@ def test_undelivered_messages_are_on_the_administrators_dashboard_until_each_is_
     assert "有通知没有发出" not in administrator.open("/")
 
 
-def test_auditor_is_told_of_tampering_but_not_of_other_faults(app, alarm):
+def test_auditor_is_told_of_tampering_but_not_of_other_errors(app, alarm):
     with app.app_context():
-        replace_night_faults([("磁盘", "快满了"), ("审计链", "第 7 条的内容被改动过")], at=now())
+        replace_night_problems([("磁盘", "快满了"), ("审计链", "第 7 条的内容被改动过")], at=now())
         db.session.commit()
     assert alarm("ashen") == "夜间检查发现问题：审计链 第 7 条的内容被改动过"
     assert [login for login in ("aan", "ji", "zhou", "feng") if "审计链" in alarm(login)] == []
@@ -195,7 +195,7 @@ def test_each_kind_of_tampering_leads_the_auditors_dashboard_after_a_night(visit
         ):
             db.session.execute(text(f"DROP TRIGGER {table}_no_update"))
             db.session.execute(text(f"UPDATE {table} SET {change}"))
-    with suppress(BackupFault):
+    with suppress(BackupError):
         in_db(nightly)
     auditor = visitor("ashen")
     dashboard = auditor.open("/")

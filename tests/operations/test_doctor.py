@@ -204,7 +204,7 @@ def is_found(run, well, settings, ill):
 def test_backups_owned_by_another_user_are_not_reported_as_missing(run, well, settings, monkeypatch):
     shutil.rmtree(settings.backups)
     settings.backups.mkdir()
-    monkeypatch.setattr(backup, "owner_fault", lambda folder, _: f"{folder} 属于用户 nobody")
+    monkeypatch.setattr(backup, "owner_error", lambda folder, _: f"{folder} 属于用户 nobody")
     output = run("doctor")[1]
     assert "属于用户 nobody" in output
     assert "还没有备份" not in output

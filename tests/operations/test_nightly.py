@@ -29,8 +29,8 @@ from xiqiao.jobs.worker import run_next_job
 from xiqiao.operations import nightly as night
 from xiqiao.operations.backups.actions import create_backup, list_backups
 from xiqiao.operations.doctor import DoctorFinding, examine
-from xiqiao.operations.faults import BackupFault
-from xiqiao.operations.job_status import night_faults
+from xiqiao.operations.errors import BackupError
+from xiqiao.operations.job_status import night_problems
 from xiqiao.operations.nightly import ensure_nightly, next_night, sweep
 
 NIGHTS = {
@@ -56,8 +56,8 @@ def waiting() -> list[Job]:
     return jobs
 
 
-def stored_faults() -> list[tuple[str, str]]:
-    return [(fault.subject, fault.sentence) for fault in night_faults()]
+def stored_errors() -> list[tuple[str, str]]:
+    return [(error.subject, error.sentence) for error in night_problems()]
 
 
 def due_now() -> None:
@@ -78,7 +78,7 @@ def test_nightly_job_backs_up_and_schedules_the_next_run(context):
 
 
 def test_failed_nightly_job_is_retried_and_schedules_only_one_next_run(context, monkeypatch):
-    monkeypatch.setattr(night, "create_backup", Mock(side_effect=BackupFault("磁盘满了。")))
+    monkeypatch.setattr(night, "create_backup", Mock(side_effect=BackupError("磁盘满了。")))
     ensure_nightly()
     for _ in range(5):
         due = waiting()[0].id
@@ -89,7 +89,7 @@ def test_failed_nightly_job_is_retried_and_schedules_only_one_next_run(context, 
     states = list(db.session.scalars(select(Job.state).where(Job.kind == night.NIGHTLY).order_by(Job.id)))
     assert states == [JobState.FAILED, JobState.WAITING]
     assert "磁盘满了" in db.session.scalars(select(Job.fault).where(Job.state == JobState.FAILED)).one()
-    assert stored_faults()[0] == ("夜间备份", "磁盘满了。")
+    assert stored_errors()[0] == ("夜间备份", "磁盘满了。")
 
 
 def test_error_in_the_daily_work_is_reported_and_does_not_stop_the_backup(context, monkeypatch):
@@ -98,7 +98,7 @@ def test_error_in_the_daily_work_is_reported_and_does_not_stop_the_backup(contex
         with pytest.raises(ZeroDivisionError):
             night.nightly()
     assert len(list_backups()) == 1
-    assert stored_faults() == [("每日工作", "没有完成。")]
+    assert stored_errors() == [("每日工作", "没有完成。")]
 
 
 def test_nightly_job_is_scheduled_again_after_a_run_used_up_its_attempts(context, monkeypatch, tmp_path):
@@ -116,9 +116,9 @@ def test_nightly_job_is_scheduled_again_after_a_run_used_up_its_attempts(context
     assert len(list_backups()) == 1
 
 
-def faults_of_a_night() -> list[str]:
+def errors_of_a_night() -> list[str]:
     night.nightly()
-    return [subject for subject, _ in stored_faults()]
+    return [subject for subject, _ in stored_errors()]
 
 
 def attachment_findings() -> list[tuple[str, str]]:
@@ -129,13 +129,13 @@ def attachment_findings() -> list[tuple[str, str]]:
 def test_lost_attachment_raises_one_alarm_and_then_only_a_warning(context, attachment):
     content = path_of(attachment).read_bytes()
     path_of(attachment).unlink()
-    assert [faults_of_a_night(), faults_of_a_night()] == [["附件"], []]
+    assert [errors_of_a_night(), errors_of_a_night()] == [["附件"], []]
     ((level, sentence),) = attachment_findings()
     assert (level, "备份里也没有：单位 4。" in sentence) == ("warn", True)
     store_content(content)
-    assert (attachment_findings(), faults_of_a_night()) == ([], [])
+    assert (attachment_findings(), errors_of_a_night()) == ([], [])
     path_of(attachment).unlink()
-    assert faults_of_a_night() == ["附件"]
+    assert errors_of_a_night() == ["附件"]
 
 
 @pytest.mark.both_engines
@@ -145,7 +145,7 @@ def test_nightly_job_restores_damaged_attachments_but_not_removed_ones(context, 
     for name in (attachment, removed):
         path_of(name).unlink()
     path_of(attachment).write_bytes(b"damaged")
-    assert faults_of_a_night() == []
+    assert errors_of_a_night() == []
     assert (is_intact(path_of(attachment)), path_of(removed).exists()) == (True, False)
     assert attachment_findings() == [("good", f"已从备份取回 1 个丢失或损坏的附件（最近在 {today()}）：单位 4。")]
 
@@ -153,7 +153,7 @@ def test_nightly_job_restores_damaged_attachments_but_not_removed_ones(context, 
 def test_a_lost_attachment_that_was_removed_from_its_record_raises_no_alarm(context, attachment):
     path_of(attachment).unlink()
     unit("东一").brand_photo_id = None
-    assert (faults_of_a_night(), attachment_findings(), count_of(Outbox)) == ([], [], 0)
+    assert (errors_of_a_night(), attachment_findings(), count_of(Outbox)) == ([], [], 0)
 
 
 def test_restarts_after_downtime_schedule_only_one_next_nightly_job(context):
@@ -267,4 +267,4 @@ def test_search_index_that_another_connection_changed_is_not_called_corrupt(cont
         started(name)
         db.session.execute(text("INSERT INTO search_text (search_text) VALUES ('optimize')"))  # as many writes would
         db.session.commit()
-        assert faults_of_a_night() == []
+        assert errors_of_a_night() == []

@@ -30,7 +30,7 @@ def test_failed_job_stays_on_the_dashboard_until_it_is_dismissed(visitor, in_db)
     with in_db:
         hold_lock("a worker", now())
         job = queue_job("nightly", now())
-        job.state, job.finished_at, job.fault = JobState.FAILED, now(), "BackupFault: 磁盘满了。"
+        job.state, job.finished_at, job.fault = JobState.FAILED, now(), "BackupError: 磁盘满了。"
     keeper = visitor("axi")
     assert "1 个后台任务失败" in keeper.open("/")
     page = keeper.open("/system")

@@ -16,7 +16,7 @@ OLDEST_GLIBC = (2, 28)
 PAGE_SIZE = 64 * 1024
 
 
-def faults_of(path):
+def errors_of(path):
     """Return the reasons why this ELF file cannot be loaded on such a machine."""
     command = ["readelf", "--wide", "--file-header", "--program-headers", "--version-info", path]
     text = subprocess.check_output(command, text=True, executable=shutil.which("readelf"), env={"LC_ALL": "C"})
@@ -28,7 +28,7 @@ def faults_of(path):
         f"needs glibc {glibc}": glibc <= OLDEST_GLIBC,
         f"is aligned to {alignments}": bool(alignments) and all(size % PAGE_SIZE == 0 for size in alignments),
     }
-    return [fault for fault, is_met in checks.items() if not is_met]
+    return [error for error, is_met in checks.items() if not is_met]
 
 
 def test_every_binary_of_the_arm_archive_loads_with_glibc_2_28_and_64_kb_pages(tmp_path, monkeypatch):
@@ -37,11 +37,11 @@ def test_every_binary_of_the_arm_archive_loads_with_glibc_2_28_and_64_kb_pages(t
     monkeypatch.syspath_prepend(ROOT / "tools")
     bundle = importlib.import_module("bundle")
     bundle.build(tmp_path / "built", [kind for kind in bundle.PLATFORMS if kind.name == "linux-aarch64"])
-    faults = {}
+    errors = {}
     with tarfile.open(tmp_path / "built/xiqiao-linux-aarch64.tar.gz") as archive:
         for member in archive:
             if member.isfile() and (content := archive.extractfile(member).read()).startswith(b"\x7fELF"):
                 (tmp_path / "binary").write_bytes(content)
-                faults[member.name] = faults_of(tmp_path / "binary")
-    assert f"./bin/python{bundle.VERSION}" in faults
-    assert {name: reasons for name, reasons in faults.items() if reasons} == {}
+                errors[member.name] = errors_of(tmp_path / "binary")
+    assert f"./bin/python{bundle.VERSION}" in errors
+    assert {name: reasons for name, reasons in errors.items() if reasons} == {}

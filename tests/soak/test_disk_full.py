@@ -9,7 +9,7 @@ from sqlalchemy import event
 from sqlalchemy.exc import OperationalError
 
 from tests.support.database import count_of
-from xiqiao.audit.queries import first_fault
+from xiqiao.audit.queries import first_error
 from xiqiao.core.db import db
 from xiqiao.core.http.errors import database_status
 from xiqiao.home.suggestions.models import Suggestion
@@ -54,33 +54,33 @@ def test_form_keeps_its_text_on_a_full_disk_and_saves_once_there_is_space(app, v
         person.open("/suggestions")
         with app.app_context():
             assert count_of(Suggestion, Suggestion.text == TEXT) == saved > 0
-            assert first_fault() is None
+            assert first_error() is None
     person.submit(form, "/suggestions/new", status=303, text=TEXT)
     with app.app_context():
         assert count_of(Suggestion, Suggestion.text == TEXT) == saved + 1
-        assert first_fault() is None
+        assert first_error() is None
 
 
-class Fault(Exception):
+class Error(Exception):
     def __init__(self, words: str, sqlstate: str | None = None) -> None:
         super().__init__(words)
         self.sqlstate = sqlstate
 
 
 @pytest.mark.parametrize(
-    ("fault", "status"),
+    ("error", "status"),
     [
-        (Fault("database or disk is full"), 507),
-        (Fault("disk I/O error"), 507),
-        (Fault("could not extend file", "53100"), 507),
-        (Fault("database is locked"), 503),
-        (Fault("canceling statement due to lock timeout", "55P03"), 503),
-        (Fault("could not serialize access", "40001"), 503),
-        (Fault("deadlock detected", "40P01"), 503),
-        (Fault("connection to server failed: Connection refused"), 503),
-        (Fault("no such column: account.locked_until"), 500),
-        (Fault("Key (name)=(connection) already exists", "23505"), 500),
+        (Error("database or disk is full"), 507),
+        (Error("disk I/O error"), 507),
+        (Error("could not extend file", "53100"), 507),
+        (Error("database is locked"), 503),
+        (Error("canceling statement due to lock timeout", "55P03"), 503),
+        (Error("could not serialize access", "40001"), 503),
+        (Error("deadlock detected", "40P01"), 503),
+        (Error("connection to server failed: Connection refused"), 503),
+        (Error("no such column: account.locked_until"), 500),
+        (Error("Key (name)=(connection) already exists", "23505"), 500),
     ],
 )
-def test_each_database_error_maps_to_its_http_status(fault, status):
-    assert database_status(OperationalError("", None, fault)) == status
+def test_each_database_error_maps_to_its_http_status(error, status):
+    assert database_status(OperationalError("", None, error)) == status

@@ -36,7 +36,7 @@ class Sender:
     """Uploads as somebody who may, has it read as the worker does, and looks at all that comes of it."""
 
     def __init__(self, app, visitor) -> None:
-        self.app, self.faults = app, []
+        self.app, self.errors = app, []
         self.people = {login: visitor(login) for login in set(KINDS.values())}
 
     def send(self, kind: str, what: str, name: str, content: bytes) -> None:
@@ -66,15 +66,15 @@ class Sender:
 
     def judge(self, what: str, status: int, seconds: float) -> None:
         if status >= 500:
-            self.faults.append(f"{what}: {status}")
+            self.errors.append(f"{what}: {status}")
         if seconds > MOST_SECONDS:
-            self.faults.append(f"{what}: refused after {seconds:.1f} s")
+            self.errors.append(f"{what}: refused after {seconds:.1f} s")
 
 
 @pytest.mark.usefixtures("programs_started")
 def test_malformed_workbooks_cause_no_server_error_and_change_no_data(app, visitor, seed, amount):
     chance = random.Random(seed)
-    app.testing = False  # a fault answers 500, as it would in the office
+    app.testing = False  # an error answers 500, as it would in the office
     sender = Sender(app, visitor)
     with app.app_context():
         before = register()
@@ -84,4 +84,4 @@ def test_malformed_workbooks_cause_no_server_error_and_change_no_data(app, visit
     with app.app_context():
         assert register() == before
         assert not list(folder().glob("*.xlsx")), "no workbook is kept"
-    assert not sender.faults, "\n".join(sorted(set(sender.faults)))
+    assert not sender.errors, "\n".join(sorted(set(sender.errors)))

@@ -12,7 +12,7 @@ from bench.saving import crowd
 from tests.soak.killing import Writer, kill_while_writing
 from tests.support.log import log_entries
 from xiqiao.appraisal.sheets.models import Mark
-from xiqiao.audit.queries import first_fault
+from xiqiao.audit.queries import first_error
 from xiqiao.core.db import db
 from xiqiao.home.suggestions.models import Suggestion
 
@@ -47,7 +47,7 @@ def test_acknowledged_writes_survive_a_killed_server(in_db, settings, amount):
         assert sorted(stored) == sorted(accepted)
         logged_ids = [entry.ref_id for entry in log_entries("suggestion.made")]
         assert sorted(logged_ids) == sorted(db.session.scalars(select(Suggestion.id)))
-        assert first_fault() is None
+        assert first_error() is None
 
 
 class Scorer(Writer):
@@ -78,4 +78,4 @@ def test_confirmed_marks_survive_a_kill_of_the_single_process(in_db, settings, a
     with in_db:
         assert reasons
         assert reasons <= set(db.session.scalars(select(Mark.reason)))
-        assert first_fault() is None
+        assert first_error() is None

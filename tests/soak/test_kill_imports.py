@@ -13,7 +13,7 @@ from bench.importing import workbook
 from tests.support.cast import account
 from tests.support.database import count_of
 from tests.support.forked import forked, until
-from xiqiao.audit.queries import first_fault
+from xiqiao.audit.queries import first_error
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
@@ -49,7 +49,7 @@ class Office:
         facts = count_of(Fact, Fact.batch_id == key)
         people = db.session.scalar(select(func.count(Fact.member_id.distinct())).where(Fact.batch_id == key))
         state = db.session.scalars(select(Batch.state).where(Batch.id == key)).one()
-        assert first_fault() is None
+        assert first_error() is None
         db.session.rollback()
         return people, facts, state
 

@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 
 from tests.meetings.helpers import started
 from tests.soak.killing import Writer, kill_while_writing
-from xiqiao.audit.queries import first_fault
+from xiqiao.audit.queries import first_error
 from xiqiao.core.db import db
 from xiqiao.meetings.models import AgendaItem
 
@@ -74,6 +74,6 @@ def test_saved_minutes_survive_a_killed_server(app, in_db, settings, amount):
             assert stored in (recorder.saved, recorder.under_way)
             recorder.saved, recorder.under_way = stored, None
     assert sum(recorder.answers for recorder in recorders) > amount(0, 500)
-    assert in_db(first_fault) is None
+    assert in_db(first_error) is None
     checked = app.test_cli_runner().invoke(args=["search", "verify"])
     assert (checked.exit_code, checked.output) == (0, "检索与记录一致。\n")

@@ -11,7 +11,7 @@ from functools import partial
 from tests.support.cast import account
 from tests.support.forked import forked, until
 from tests.support.machine import PATIENCE
-from xiqiao.audit.queries import first_fault
+from xiqiao.audit.queries import first_error
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import VersionConflict
@@ -95,7 +95,7 @@ def test_concurrent_edits_never_overwrite_each_other(app, amount):
     outcomes = sum(in_threads(edit_with_version, app, amount(10, 300)), Counter())
     with app.app_context():
         assert db.session.get_one(Suggestion, 1).version == 1 + outcomes["saved"]
-        assert first_fault() is None
+        assert first_error() is None
     assert outcomes.total() == WRITERS * amount(10, 300)
 
 

@@ -42,10 +42,10 @@ def requests(app, chance: random.Random, count: int):
 @pytest.mark.parametrize("login", PEOPLE)
 def test_random_requests_cause_no_server_error(app, visitor, amount, login):
     chance = random.Random(f"{login}")
-    app.testing = False  # a fault answers 500, as it would in the office
+    app.testing = False  # an error answers 500, as it would in the office
     person = visitor(login)
     token = person.token()
-    faults = []
+    errors = []
     for method, path, fields in requests(app, chance, amount(150, 10_000)):
         body = {"csrf_token": token, **fields} if method == "POST" else None
         query = fields if method != "POST" else None
@@ -53,8 +53,8 @@ def test_random_requests_cause_no_server_error(app, visitor, amount, login):
             path, method=method, data=body, query_string=query, headers=chance.choice(HEADERS)
         ) as answer:
             if answer.status_code >= 500:
-                faults.append(f"{answer.status_code} {method} {path} {fields}")
+                errors.append(f"{answer.status_code} {method} {path} {fields}")
             if answer.location == "/sign-in" and method == "POST" and login:  # it signed out, or changed its password
                 person.sign_in_as(login)
                 token = person.token()
-    assert not faults, "\n".join(faults[:10])
+    assert not errors, "\n".join(errors[:10])

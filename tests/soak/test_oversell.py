@@ -18,7 +18,7 @@ from tests.support.machine import PATIENCE
 from tests.support.visitor import Visitor
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.audit.models import Entry
-from xiqiao.audit.queries import first_fault
+from xiqiao.audit.queries import first_error
 from xiqiao.calendar.models import Audience, SignUp
 from xiqiao.calendar.replies import sign_ups as answering
 from xiqiao.calendar.replies.sign_ups import count_taken
@@ -70,7 +70,7 @@ def looked_at(app, event_id):
         rows = list(db.session.scalars(select(SignUp).where(SignUp.event_id == event_id).order_by(SignUp.number)))
         about = (Entry.ref_kind == "event", Entry.ref_id == event_id)
         acts = list(db.session.scalars(select(Entry.act).where(*about)))
-        assert first_fault() is None
+        assert first_error() is None
         return [row.state.value for row in rows], [row.number for row in rows], acts
 
 

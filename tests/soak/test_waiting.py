@@ -118,7 +118,7 @@ def test_nested_write_transaction_times_out_and_releases_the_lock(context):
         later.connection()
 
 
-def fault_at_begin(session):
+def error_at_begin(session):
     """Between one's turn and the transaction."""
 
     def refuse(_connection, _cursor, statement, *_rest):
@@ -132,20 +132,20 @@ def fault_at_begin(session):
         event.remove(db.engine, "before_cursor_execute", refuse)
 
 
-def fault_in_a_statement(session):
+def error_in_a_statement(session):
     session.execute(select(func.no_such_function()))
 
 
-def fault_of_the_connection(session):
+def error_of_the_connection(session):
     session.connection().invalidate()
     raise ConnectionError
 
 
-@pytest.mark.parametrize("fault", [fault_at_begin, fault_in_a_statement, fault_of_the_connection])
-def test_write_lock_is_released_after_a_database_error(app, fault):
+@pytest.mark.parametrize("error", [error_at_begin, error_in_a_statement, error_of_the_connection])
+def test_write_lock_is_released_after_a_database_error(app, error):
     with app.app_context():
         with pytest.raises((ConnectionError, DBAPIError)), own_transaction(db.engine) as session:
-            fault(session)
+            error(session)
         with own_transaction(db.engine) as later:
             later.connection()
 

@@ -30,9 +30,9 @@ class InDatabase:
         self.contexts.append(self.app.app_context())
         self.contexts[-1].push()
 
-    def __exit__(self, fault: object, *_: object) -> None:
+    def __exit__(self, error: object, *_: object) -> None:
         try:
-            if fault is None:
+            if error is None:
                 db.session.commit()
         finally:
             self.contexts.pop().pop()

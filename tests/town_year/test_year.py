@@ -1,6 +1,6 @@
 """A 街道's first year, from an empty installation and by the Chinese manuals alone. `make smoke` prints its stages.
 
-If it fails, mend the product or the manual. Never give a field a value that no manual asks for.
+If it fails, repair the product or the manual. Never give a field a value that no manual asks for.
 """
 
 import pytest

@@ -61,4 +61,4 @@ elif [ -e "$former" ]; then
     echo "原来的程序保留在 The former program is kept in: $former" >&2
 fi
 systemctl start $services 2>/dev/null || true
-refuse "没有装完。处理好上面的问题以后，请再执行一次。" "Not finished. Mend the fault above, then run this again."
+refuse "没有装完。处理好上面的问题以后，请再执行一次。" "Not finished. Repair the error above, then run this again."

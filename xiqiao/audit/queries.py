@@ -30,7 +30,7 @@ def entries(batch_size: int = 1000) -> Iterator[Entry]:
         yield from rows
 
 
-def first_fault(batch_size: int = 1000) -> str | None:
+def first_error(batch_size: int = 1000) -> str | None:
     """Return a sentence about the first entry that breaks the chain, or None if the chain is intact."""
     number = 1
     prev = GENESIS
@@ -47,7 +47,7 @@ def first_fault(batch_size: int = 1000) -> str | None:
             db.session.expunge(entry)
     except (TypeError, ValueError):  # SQLite accepts any text in a column of times
         # A whole batch fails at once, so read row by row to find the broken entry.
-        return first_fault(batch_size=1) if batch_size > 1 else f"第 {number} 条读不出来：存的不是日志该有的内容"
+        return first_error(batch_size=1) if batch_size > 1 else f"第 {number} 条读不出来：存的不是日志该有的内容"
     return None
 
 

@@ -5,7 +5,7 @@ from pathlib import Path
 import click
 from flask.cli import AppGroup
 
-from xiqiao.audit.queries import exported_lines, first_fault, head
+from xiqiao.audit.queries import exported_lines, first_error, head
 from xiqiao.audit.record import audit_log
 from xiqiao.commands.exits import fail
 from xiqiao.core.db import db
@@ -17,10 +17,10 @@ audit_group = AppGroup("audit", help="审计日志：verify、export、head。")
 @audit_group.command("verify", help="核对整条审计链，指出第一处断裂。")
 def audit_verify() -> None:
     with reading():
-        fault = first_fault()
+        error = first_error()
         newest = head()
-    if fault:
-        fail(f"审计链断裂：{fault}")
+    if error:
+        fail(f"审计链断裂：{error}")
     click.echo(f"审计链完整：共 {newest.seq} 条，链头 {newest.seq}:{newest.hash}")
 
 

@@ -43,9 +43,9 @@ def check_vendor() -> None:
 @click.command("check-feed", help="检查一份订阅日历（.ics）是否合乎标准，逐条指出行号。有毛病时退出码为 1。")
 @click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
 def check_feed_file(file: Path) -> None:
-    faults = list(check_feed(file.read_bytes()))
-    for line, sentence in faults:
+    errors = list(check_feed(file.read_bytes()))
+    for line, sentence in errors:
         click.echo(f"第 {line} 行：{sentence}" if line else sentence)
-    if faults:
-        fail(f"{file.name}：{len(faults)} 处毛病。")
+    if errors:
+        fail(f"{file.name}：{len(errors)} 处毛病。")
     click.echo(f"{file.name}：没有毛病。")

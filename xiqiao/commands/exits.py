@@ -7,7 +7,7 @@ from typing import NoReturn
 
 import click
 
-from xiqiao.operations.faults import BackupFault
+from xiqiao.operations.errors import BackupError
 
 
 def fail(sentence: str) -> NoReturn:
@@ -16,9 +16,9 @@ def fail(sentence: str) -> NoReturn:
 
 
 @contextmanager
-def exit_on_backup_fault(introduction: str = "") -> Iterator[None]:
-    """Print a BackupFault after the introduction and exit. The fault comes last: it may end with a command to copy."""
+def exit_on_backup_error(introduction: str = "") -> Iterator[None]:
+    """Print a BackupError after the introduction and exit. The error comes last: it may end with a command to copy."""
     try:
         yield
-    except BackupFault as error:
+    except BackupError as error:
         fail(f"{introduction}{error}")

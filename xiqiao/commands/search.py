@@ -21,9 +21,9 @@ def search_rebuild() -> None:
 @search_group.command("verify", help="核对检索与记录，逐条指出不一致。有不一致时退出码为 1。")
 def search_verify() -> None:
     with reading():
-        faults = [*meeting_differences(), *matter_differences()]
-    for sentence in faults:
+        errors = [*meeting_differences(), *matter_differences()]
+    for sentence in errors:
         click.echo(sentence)
-    if faults:
-        fail(f"检索有 {len(faults)} 处与记录不一致。请执行：{command_line('search rebuild', instance_folder())}")
+    if errors:
+        fail(f"检索有 {len(errors)} 处与记录不一致。请执行：{command_line('search rebuild', instance_folder())}")
     click.echo("检索与记录一致。")

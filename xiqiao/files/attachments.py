@@ -17,7 +17,7 @@ from xiqiao.core.db import Reference
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import flash_message, redirect_to, render_partial, wants_part
 from xiqiao.files.models import File
-from xiqiao.files.store import digest_of, file_or_404, mend_content, send, store_file
+from xiqiao.files.store import digest_of, file_or_404, repair_content, send, store_file
 from xiqiao.files.uploads import Received, inspect_uploads
 
 
@@ -83,9 +83,9 @@ class AttachmentViews:
         added = []
         for upload in received:
             if upload.inspected is None:
-                raise RuleBroken(upload.fault)
+                raise RuleBroken(upload.error)
             if digest_of(upload.inspected.content) in {file.digest for file in owner.files}:
-                if mend_content(upload.inspected):
+                if repair_content(upload.inspected):
                     added.append(upload)
                 continue
             if len(owner.files) >= self.most_files:

@@ -37,7 +37,7 @@ def keep_chosen(field: str) -> Response:
         return make_response({"refusal": "请先选照片。"}, 422)
     upload = received[0]
     if upload.inspected is None:
-        return make_response({"refusal": upload.fault}, 422)
+        return make_response({"refusal": upload.error}, 422)
     sweep_chosen(now())
     folder = waiting_folder()
     if sum(1 for path in folder.iterdir() if CODE.fullmatch(path.name)) >= MOST_KEPT:
@@ -70,7 +70,7 @@ def _load_waiting(receipt: str) -> Received:
     path = waiting_folder() / code
     thumbnail_path = waiting_folder() / f"{code}.small"
     if not (CODE.fullmatch(code) and path.exists() and thumbnail_path.exists()):
-        return Received(name, inspected=None, fault="时间太久，没有留住。")
+        return Received(name, inspected=None, error="时间太久，没有留住。")
     content = path.read_bytes()
     mime = sniff(content)
     warning = secrecy_warning(name, content, mime)

@@ -168,7 +168,7 @@ class OnlyFields(SandboxedEnvironment):
 
 
 class StrictTemplate(DocxTemplate):
-    """Template that refuses broken XML, which docxtpl would mend by leaving parts out."""
+    """Template that refuses broken XML, which docxtpl would repair by leaving parts out."""
 
     def render_xml_part(self, src_xml: str, part: Any, context: Any, jinja_env: Any = None) -> str:
         xml: str = super().render_xml_part(src_xml, part, context=context, jinja_env=jinja_env)

@@ -58,7 +58,7 @@ def digest_of(content: bytes) -> str:
 def store_content(content: bytes) -> str:
     """Write content to the disk under its digest, and return the digest.
 
-    A damaged file of this name is replaced, so that uploading the original again mends it.
+    A damaged file of this name is replaced, so that uploading the original again repairs it.
     """
     digest = digest_of(content)
     target = path_of(digest)
@@ -76,7 +76,7 @@ def store_content(content: bytes) -> str:
     return digest
 
 
-def mend_content(inspected: Inspected) -> bool:
+def repair_content(inspected: Inspected) -> bool:
     """Write an upload that is a duplicate, in case the stored one is lost. Return whether it was."""
     was_lost = not is_intact(path_of(digest_of(inspected.content)))
     store_content(inspected.content)

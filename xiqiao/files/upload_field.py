@@ -38,7 +38,7 @@ def store_upload(received: list[Received]) -> File | None:
         return None
     upload = received[-1]  # if several were sent, the last item is the refusal
     if upload.inspected is None:
-        raise RuleBroken(f"{upload.fault}其他内容都还在；文件请重新选，或不选直接提交。", "upload")
+        raise RuleBroken(f"{upload.error}其他内容都还在；文件请重新选，或不选直接提交。", "upload")
     if upload.inspected.warning:
         flash_message(upload.inspected.warning, "warning")
     return store_file(upload.inspected, upload.name, by=current_user, at=now())

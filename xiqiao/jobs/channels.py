@@ -36,16 +36,16 @@ def is_apprise_missing() -> bool:
 
 
 def send_to_each_channel(subject: str, body: str) -> dict[str, str]:
-    """Send a test message at once, without the outbox. Map the name of each channel to its fault, or to ""."""
-    faults = {}
+    """Send a test message at once, without the outbox. Map the name of each channel to its error, or to ""."""
+    errors = {}
     for number, channel in enumerate(channels(), 1):
         name = f"渠道 {number}（{_service_label(channel)}）"
-        faults[name] = ""
+        errors[name] = ""
         try:
             send(channel, subject, body)
         except (NotSent, Unsure) as error:
-            faults[name] = str(error)
-    return faults
+            errors[name] = str(error)
+    return errors
 
 
 def _service_label(channel: str) -> str:

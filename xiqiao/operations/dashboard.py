@@ -13,9 +13,9 @@ from xiqiao.core.display.formatting import shortened
 from xiqiao.core.roles import OFFICE
 from xiqiao.operations.backups.actions import list_backups
 from xiqiao.operations.backups.room import shortage_text
-from xiqiao.operations.job_status import LOST_ATTACHMENTS, RESTORED, NightFault, dead_letters, night_faults
+from xiqiao.operations.job_status import LOST_ATTACHMENTS, RESTORED, NightProblem, dead_letters, night_problems
 
-#: The office's words for the subjects of faults. Others stay unnamed, since they may reveal that tampering was found.
+#: The office's words for the subjects of errors. Others stay unnamed, since they may reveal that tampering was found.
 _OFFICE_LABELS = {
     "夜间备份": "备份失败",
     "恢复演练": "备份失败",
@@ -26,16 +26,16 @@ _OFFICE_LABELS = {
     LOST_ATTACHMENTS: "附件损坏或丢失",
     "证书": "证书将到期、已到期或读不出",
 }
-#: Subjects of the faults which show that somebody has changed the database by hand.
+#: Subjects of the errors which show that somebody has changed the database by hand.
 _TAMPERING = ("日志保护", "审计链", "会议定稿", "定稿件")
 _LONGEST_RECORDS_TEXT = 80
-_FAULTS = select(NightFault).where(NightFault.subject != RESTORED)
-_RESTORE = select(NightFault.sentence).where(NightFault.subject == RESTORED)
+_ERRORS = select(NightProblem).where(NightProblem.subject != RESTORED)
+_RESTORE = select(NightProblem.sentence).where(NightProblem.subject == RESTORED)
 
 
 def _system_items(_person: Person) -> Iterator[TodoItem]:
     details = {
-        "夜间检查发现问题": "、".join(dict.fromkeys(fault.subject for fault in night_faults())),
+        "夜间检查发现问题": "、".join(dict.fromkeys(error.subject for error in night_problems())),
         "备份留得不够": shortage_text(list_backups()),
     }
     for title, detail in details.items():
@@ -53,29 +53,29 @@ def _system_items(_person: Person) -> Iterator[TodoItem]:
 
 def _auditor_items(_person: Person) -> Iterator[TodoItem]:
     """Tell the auditor of tampering herself, since the system administrator is among those whom she checks."""
-    for fault in night_faults():
-        if fault.subject in _TAMPERING:
-            title = f"夜间检查发现问题：{fault.subject}"
+    for error in night_problems():
+        if error.subject in _TAMPERING:
+            title = f"夜间检查发现问题：{error.subject}"
             yield administration_todo(
-                title, detail=fault.sentence, action="查看", url=url_for("system.show"), is_first=True
+                title, detail=error.sentence, action="查看", url=url_for("system.show"), is_first=True
             )
 
 
 def _office_items(_person: Person) -> Iterator[TodoItem]:
-    """Yield one item for all faults of the night, since a town's administrators may never sign in."""
-    faults = {fault.subject: fault.sentence for fault in db.session.scalars(_FAULTS)}
-    labels = "、".join(dict.fromkeys(label for subject, label in _OFFICE_LABELS.items() if subject in faults))
+    """Yield one item for all errors of the night, since a town's administrators may never sign in."""
+    errors = {error.subject: error.sentence for error in db.session.scalars(_ERRORS)}
+    labels = "、".join(dict.fromkeys(label for subject, label in _OFFICE_LABELS.items() if subject in errors))
     steps = []
-    if records := faults.pop(LOST_ATTACHMENTS, ""):
+    if records := errors.pop(LOST_ATTACHMENTS, ""):
         steps.append(f"请重新上传或去掉丢失的附件：{shortened(records, _LONGEST_RECORDS_TEXT)}")
-    if faults:
+    if errors:
         steps.append("请找系统管理员或管服务器的人")
     yield administration_todo(
         title=f"夜间检查发现问题：{labels}" if labels else "夜间检查发现问题",
         detail="。".join([*steps, "下一次夜间检查通过，这一行就消失"]),
         action="怎么办",
         url=url_for("manual.show", name="setup", _anchor="夜间检查发现问题"),
-        is_first=bool(faults),  # a loss may be for good, and must not lead the dashboard for ever
+        is_first=bool(errors),  # a loss may be for good, and must not lead the dashboard for ever
     )
 
 
@@ -91,5 +91,5 @@ TODO_SOURCES = (
     TodoSource(_restore_items, roles=("system_admin", *OFFICE), query=lambda _person, _on: _RESTORE),
     TodoSource(_system_items, roles=("system_admin",)),
     TodoSource(_auditor_items, roles=("audit_admin",)),
-    TodoSource(_office_items, roles=OFFICE, query=lambda _person, _on: _FAULTS),
+    TodoSource(_office_items, roles=OFFICE, query=lambda _person, _on: _ERRORS),
 )

@@ -1,4 +1,4 @@
-"""Queries and actions for the jobs, messages and faults of the night on the page 系统状态."""
+"""Queries and actions for the jobs, messages and problems of the night on the page 系统状态."""
 
 from collections.abc import Iterable, Sequence
 from datetime import datetime
@@ -15,9 +15,9 @@ from xiqiao.jobs.queue import failed_jobs
 from xiqiao.jobs.texts import JOB_NAMES
 from xiqiao.operations.settings import JOBS_LISTED, MESSAGES_LISTED
 
-#: Subject of the `NightFault` that names the records with lost attachments. It is for the office, and holds no paths.
+#: Subject of the `NightProblem` that names the records with lost attachments. It is for the office, and holds no paths.
 LOST_ATTACHMENTS = "附件丢失"
-#: Subject of the `NightFault` that tells of a recent restore. No night can mend it, and it holds no paths.
+#: Subject of the `NightProblem` that tells of a recent restore. No night can repair it, and it holds no paths.
 RESTORED = "恢复备份"
 
 
@@ -56,21 +56,23 @@ def dismiss_failure(job_id: int, *, by: Person) -> None:
     db.session.delete(job)
 
 
-class NightFault(Model):
-    """Fault of the last night. Its sentence may hold paths and commands of the server."""
+class NightProblem(Model):
+    """Problem of the last night. Its sentence may hold paths and commands of the server."""
+
+    __tablename__ = "night_fault"
 
     subject: Mapped[str] = mapped_column(String(20))
     sentence: Mapped[str] = mapped_column(Text)
     found_at: Mapped[datetime]
 
 
-def night_faults() -> Sequence[NightFault]:
-    """Return the faults that the administrators can mend. They get only one alarm for a lost attachment."""
-    faults = select(NightFault).where(NightFault.subject.not_in((LOST_ATTACHMENTS, RESTORED)))
-    return db.session.scalars(faults.order_by(NightFault.id)).all()
+def night_problems() -> Sequence[NightProblem]:
+    """Return the problems that the administrators can repair. They get only one alarm for a lost attachment."""
+    problems = select(NightProblem).where(NightProblem.subject.not_in((LOST_ATTACHMENTS, RESTORED)))
+    return db.session.scalars(problems.order_by(NightProblem.id)).all()
 
 
-def replace_night_faults(faults: Iterable[tuple[str, str]], *, at: datetime) -> None:
-    """Replace the stored faults by these pairs of subject and sentence."""
-    db.session.execute(delete(NightFault))
-    db.session.add_all(NightFault(subject=subject, sentence=sentence, found_at=at) for subject, sentence in faults)
+def replace_night_problems(problems: Iterable[tuple[str, str]], *, at: datetime) -> None:
+    """Replace the stored problems by these pairs of subject and sentence."""
+    db.session.execute(delete(NightProblem))
+    db.session.add_all(NightProblem(subject=subject, sentence=sentence, found_at=at) for subject, sentence in problems)

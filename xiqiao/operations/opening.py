@@ -10,8 +10,8 @@ from sqlalchemy.exc import DatabaseError, OperationalError
 from xiqiao.config import BadSettings, Settings
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import Busy
-from xiqiao.file_owners import owner_fault
-from xiqiao.operations.faults import is_full
+from xiqiao.file_owners import owner_error
+from xiqiao.operations.errors import is_full
 
 #: Longest wait for the database. After a power cut PostgreSQL first replays its log.
 WAIT_SECONDS = 60
@@ -45,11 +45,11 @@ def wait_for_database(settings: Settings) -> None:
 
 @contextmanager
 def explain_database_errors(settings: Settings) -> Iterator[None]:
-    """Raise BadSettings for a database that cannot be opened or written. Faults of the program keep their traceback."""
+    """Raise BadSettings for a database that cannot be opened or written. Errors of the program keep their traceback."""
     try:
         yield
     except PermissionError as error:
-        why_not = owner_fault(settings.instance) or f"没有权限：{error.filename}。"
+        why_not = owner_error(settings.instance) or f"没有权限：{error.filename}。"
         raise BadSettings(why_not, f"Permission denied: {error.filename}") from error
     except Busy as error:
         raise BadSettings(*_LOCK_HELD) from error
@@ -74,5 +74,5 @@ def why_not_opened(settings: Settings, error: DatabaseError) -> str:
         )
     if "disk is full" in reason or is_full(settings.instance):
         return f"磁盘已满，数据库 {settings.sqlite_path} 写不进去。请先清理磁盘。"
-    advice = owner_fault(settings.instance) or "请检查磁盘和权限；文件坏了的，请从备份恢复。"
+    advice = owner_error(settings.instance) or "请检查磁盘和权限；文件坏了的，请从备份恢复。"
     return f"不能打开数据库 {settings.sqlite_path}（{reason}）。{advice}"

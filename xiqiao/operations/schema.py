@@ -34,8 +34,8 @@ def revision_of(connection: Connection) -> str | None:
 
 
 def why_not_served() -> str | None:
-    """Return the `revision_fault` of the program's own database; None if they fit. Visitors may read it."""
-    return revision_fault(stored_revision())
+    """Return the `revision_error` of the program's own database; None if they fit. Visitors may read it."""
+    return revision_error(stored_revision())
 
 
 def is_older(revision: str | None) -> bool:
@@ -47,7 +47,7 @@ def _revisions() -> set[str]:
     return {script.revision for script in ScriptDirectory(str(MIGRATIONS)).walk_revisions()}
 
 
-def revision_fault(revision: str | None) -> str | None:
+def revision_error(revision: str | None) -> str | None:
     """Return why the program must not serve a database with this revision, which may be that of a backup."""
     if revision == known_revision():
         return None

@@ -20,20 +20,20 @@ FINISHED_KEPT = timedelta(days=30)
 BACKUPS_LISTED = 10
 JOBS_LISTED = 20
 MESSAGES_LISTED = 10
-#: Bytes of free disk space below which the doctor reports a fault.
+#: Bytes of free disk space below which the doctor reports an error.
 LEAST_FREE_BYTES = 1 << 30
 #: The doctor warns this long before a certificate expires, since a new one takes weeks to get.
 CERTIFICATE_WARNING_WITHIN = timedelta(days=21)
-#: This long before it expires, the warning becomes a fault.
-CERTIFICATE_FAULT_WITHIN = timedelta(days=7)
-#: Age of the newest backup from which the doctor reports a fault. It allows for one failed night.
+#: This long before it expires, the warning becomes an error.
+CERTIFICATE_ERROR_WITHIN = timedelta(days=7)
+#: Age of the newest backup from which the doctor reports an error. It allows for one failed night.
 LONGEST_BACKUP_AGE = timedelta(days=2)
 #: Time after a new key for which the doctor reminds people to issue cards again.
 NEW_KEY_REMINDER_TIME = timedelta(days=30)
 #: Time for which the dashboards tell of a restore.
 RESTORE_REMINDER_TIME = timedelta(days=7)
 #: Time for which 系统状态 names an attachment that was put back from a backup.
-MENDED_SHOWN = timedelta(days=30)
+REPAIRED_SHOWN = timedelta(days=30)
 
 
 def settings() -> Settings:

@@ -19,7 +19,7 @@ from xiqiao.operations.job_status import (
     find_message,
     latest_jobs,
     latest_messages,
-    night_faults,
+    night_problems,
     open_failures,
 )
 from xiqiao.operations.schema import why_not_served
@@ -35,7 +35,7 @@ def show() -> Response:
     return render_page(
         "home/system.html",
         findings=examine(quick=True),
-        night_faults=night_faults(),
+        night_problems=night_problems(),
         backups=list_backups()[:BACKUPS_LISTED],
         # While judges score, growing counts would reveal their progress.
         shows_growth=not is_any_round_scoring(),
@@ -71,12 +71,12 @@ def send_test() -> Response:
     require("settle_messages")
     with reading_aside():
         subject = f"{town_names().intranet}测试消息"
-        faults = send_to_each_channel(subject, "收到这条消息，说明通知渠道已经接通。不用回复。")
-    for name, fault in faults.items():
+        errors = send_to_each_channel(subject, "收到这条消息，说明通知渠道已经接通。不用回复。")
+    for name, error in errors.items():
         flash_message(
-            f"{name}：{fault}。" if fault else f"{name}：已收下，请在群里或邮箱里核对。", "error" if fault else "done"
+            f"{name}：{error}。" if error else f"{name}：已收下，请在群里或邮箱里核对。", "error" if error else "done"
         )
-    if not faults:
+    if not errors:
         flash_message("还没有设置 channel_urls，没有可以试的通知渠道。", "warning")
     return redirect_to("system.show")
 

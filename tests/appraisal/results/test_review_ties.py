@@ -112,9 +112,9 @@ def test_invalid_tie_votes_show_an_error_and_keep_the_typed_values(in_db, visito
     in_db(lambda: closed(EQUAL, rules=ONE_OF_FIVE))
     clerk = visitor("lin")
     action = "/rounds/1/review/votes"
-    for typed, fault in (("", "请填写得票"), ("1000", "0 到 999"), ("6", "请写明会议纪要编号")):
+    for typed, error in (("", "请填写得票"), ("1000", "0 到 999"), ("6", "请写明会议纪要编号")):
         page = clerk.post(action, station=[1, 2], status=422, **{"votes-1": "3", "votes-2": typed})
-        assert fault in page
+        assert error in page
         assert page.form(action)["fields"]["votes-1"] == "3"
     clerk.post(action, station=[1, 2], minute="纪要3号", status=303, **{"votes-1": "3", "votes-2": "6"})
     page = clerk.open("/rounds/1")

@@ -14,7 +14,7 @@ from xiqiao.appraisal.rubrics.drafts import RubricDraft, guessed_category
 from xiqiao.appraisal.rubrics.forms import changed_lines, table_form, with_points
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Category
-from xiqiao.appraisal.rubrics.versions import lines_to_store, new_indicator, table_faults, table_warnings
+from xiqiao.appraisal.rubrics.versions import lines_to_store, new_indicator, table_errors, table_warnings
 from xiqiao.core.forms import Form
 
 
@@ -57,12 +57,12 @@ def test_rubric_category_is_guessed_from_the_name_of_the_draft(name, category):
 
 
 def checked(app, line, **typed):
-    """Return the scale or the faults of a table's only line, after typing these fields on the page that checks it."""
+    """Return the scale or the errors of a table's only line, after typing these fields on the page that checks it."""
     lines = lines_in(f"一级指标,二级指标,评分标准,分值,类型\n{line}\n")
     with app.test_request_context(method="POST", data={f"{name}_2": text for name, text in typed.items()}):
         lines = with_points(lines, request.form)
         (line,) = changed_lines(table_form(Form, lines), lines)
-    return [*table_faults([line])][:-1] or line.marking_text
+    return [*table_errors([line])][:-1] or line.marking_text
 
 
 def test_editing_a_rubric_line_changes_its_marking_method(app):
@@ -146,8 +146,8 @@ class TestAVersion:
         assert first.structure == reworded.structure != rescaled.structure
 
     def test_rubric_needs_unique_line_numbers_and_a_total_of_100(self):
-        assert [*table_faults([])] == ["考评表是空的。"]
-        assert [*table_faults([LINES[0]] * 2)] == [
+        assert [*table_errors([])] == ["考评表是空的。"]
+        assert [*table_errors([LINES[0]] * 2)] == [
             "序号“1”出现了 2 次。",
             "各项分值（权重）加起来是 40，应当正好 100。",
         ]

@@ -116,8 +116,8 @@ class TestThePages:
             person("judge-b").member_id = db.session.scalar(select(func.max(Member.id)))
         # Without `order_3`, as if that station had joined after the page was opened.
         plan = {"day": str(soon(5)), "order_1": "2", "order_2": "1", "order_3": None}
-        for fault in ({"day": str(ago(1))}, {"order_1": "x"}):
-            lin.fill_in(NEW_DAY, status=422, meeting_point="镇政府", **plan | fault)
+        for error in ({"day": str(ago(1))}, {"order_1": "x"}):
+            lin.fill_in(NEW_DAY, status=422, meeting_point="镇政府", **plan | error)
         lin.fill_in(NEW_DAY, meeting_point="镇政府", starts="晚上7点", ends="9点", **plan)
         page = lin.open(TOUR)
         assert page.html.index("东二服务站") < page.html.index("东一服务站")

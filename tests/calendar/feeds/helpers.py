@@ -14,7 +14,7 @@ from xiqiao.calendar.feeds.ical import FeedEvent, FeedStatus, render_feed
 from xiqiao.calendar.models import Theme
 from xiqiao.core.clock import SHANGHAI, now
 
-#: Folder of faulty feeds, written for this project. `expected.csv` names each fault, and how seven parsers handled it.
+#: Folder of faulty feeds, written for this project. `expected.csv` names each error, and how seven parsers handled it.
 SEEDED = Path(__file__).parents[1].joinpath("ics")
 WRITTEN = datetime(2026, 11, 1, tzinfo=UTC)
 NAME = "西樵镇主题党日（样例）"

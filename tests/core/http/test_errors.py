@@ -65,7 +65,7 @@ def test_exceptions_are_mapped_to_their_http_status(app, visitor):
     for place, (_, status) in enumerate(raised):
         answer = visitor().open(f"/fails/{place}", status=status)
         assert "secret" not in answer
-        assert bool(re.search("编号：? ?[0-9a-f]{8}", answer.words)) is (status == 500), "a fault of ours has a number"
+        assert bool(re.search("编号：? ?[0-9a-f]{8}", answer.words)) is (status == 500), "an error of ours has a number"
     app.testing = True
 
 

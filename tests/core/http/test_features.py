@@ -53,19 +53,19 @@ def test_disabled_features_leave_no_links_or_fields_on_any_page():
             install(now(), size=0)
             starts = [*pages_of_records(), *SEARCHES]
         switch_off(app, *OPTIONAL)
-        opened, faults = Counter(), set()
+        opened, errors = Counter(), set()
         for login in PEOPLE:
             visitor = Visitor(app)
             visitor.sign_in_as(login)
             own_starts = ["/", "/more", "/calendar", *(starts if login in PEOPLE[:2] else ())]
             for address, referrer, response in crawl(visitor, *own_starts, opened=opened, by_words=False):
                 if response.status_code >= 400 and (referrer or login == PEOPLE[0]):
-                    faults.add((referrer, address, response.status_code))
+                    errors.add((referrer, address, response.status_code))
                 html = response.text if response.mimetype == "text/html" else ""
                 links = map(unescape, re.findall(r' (?:href|action|hx-get|src)="(/[^"]*)"', html))
-                faults |= {(address, link) for link in links if OFF.match(urlsplit(link).path)}
-                faults |= {(address, name) for name in re.findall(r'<label[^>]* for="(route_id|artworks_until)"', html)}
-        assert (faults, opened.total() > 150) == (set(), True)
+                errors |= {(address, link) for link in links if OFF.match(urlsplit(link).path)}
+                errors |= {(address, name) for name in re.findall(r'<label[^>]* for="(route_id|artworks_until)"', html)}
+        assert (errors, opened.total() > 150) == (set(), True)
 
 
 @pytest.mark.parametrize("path", ["/matters", "/imports/projects/new", "/imports/routes/template", "/lessons"])

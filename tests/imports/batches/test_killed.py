@@ -14,7 +14,7 @@ from tests.jobs.helpers import killed_while, never_ends
 from tests.support.batches import confirmed, outcomes
 from tests.support.cast import account, one
 from tests.support.database import count_of
-from xiqiao.audit.queries import first_fault
+from xiqiao.audit.queries import first_error
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.batches import actions as batches
@@ -69,4 +69,4 @@ def test_import_killed_during_confirmation_saves_nothing_and_can_be_repeated(tmp
         killed_while(lambda: confirmed(one(Batch)), tmp_path / "stuck")
     assert (count_of(Member), count_of(Fact)) == (members, facts)
     confirmed(one(Batch))
-    assert (count_of(Member), first_fault()) == (members + 2, None)
+    assert (count_of(Member), first_error()) == (members + 2, None)

@@ -142,7 +142,7 @@ def test_workbook_is_refused_if_its_unpacking_times_out_or_is_killed(sheets_of, 
 
 @pytest.mark.usefixtures("programs_started")
 def test_xls_and_xlsx_of_the_same_list_give_the_same_sheets():
-    """Hidden rows, columns and sheets, merged cells, days, hours and faults of formulas (as LibreOffice saves both)."""
+    """Hidden rows, columns and sheets, merged cells, days, hours and errors of formulas (as LibreOffice saves both)."""
     old, new = (unpack(LISTS / f"one-list.{suffix}", "名册") for suffix in ("xls", "xlsx"))
     assert old == new
     (_, _, _, mistake, hidden, *_), is_hidden = new[0].rows, new[1].is_hidden

@@ -12,7 +12,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.models import File
 from xiqiao.files.store import store_content
-from xiqiao.operations.faults import RESERVE
+from xiqiao.operations.errors import RESERVE
 
 
 @dataclass

@@ -15,7 +15,7 @@ from sqlalchemy.pool import NullPool
 
 from tests.support import engines
 from xiqiao.accounts.models import Account
-from xiqiao.audit.queries import first_fault
+from xiqiao.audit.queries import first_error
 from xiqiao.cli import main
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -25,7 +25,7 @@ from xiqiao.operations.backups import databases
 from xiqiao.operations.backups.actions import create_backup, list_backups
 from xiqiao.operations.backups.replacing import replace_sqlite
 from xiqiao.operations.backups.restore import verify
-from xiqiao.operations.faults import BackupFault
+from xiqiao.operations.errors import BackupError
 from xiqiao.operations.schema import known_revision
 
 pytestmark = pytest.mark.both_engines
@@ -67,7 +67,7 @@ def test_restore_brings_back_the_exact_data_and_files(run, app, attachment, engi
     assert restored_data | {"audit_entry": former_data["audit_entry"]} == former_data
     with app.app_context():
         assert path_of(attachment).read_bytes() == b"minutes of the meeting"
-        assert first_fault() is None
+        assert first_error() is None
     assert names_in(former_database(output, engine, settings)) >= {"别人"}
 
 
@@ -155,7 +155,7 @@ def test_restored_attachment_is_not_hard_linked_to_the_backup(run, app, backup, 
     """A damaged file comes back by a rename: writing into it would write into every backup linked to it."""
     with app.app_context():
         path_of(attachment).write_bytes(b"damaged in place.....!")  # in place: the backup shares these octets
-        with pytest.raises(BackupFault):
+        with pytest.raises(BackupError):
             verify(backup)
         path_of(attachment).unlink()
         store_content(b"minutes of the meeting")

@@ -20,7 +20,7 @@ from xiqiao.meetings.attachments.actions import remove_file
 from xiqiao.meetings.papers.record import as_jpeg
 from xiqiao.operations.backups.actions import create_backup
 from xiqiao.operations.backups.attachments import RECORDS
-from xiqiao.operations.backups.mending import mend_attachments
+from xiqiao.operations.backups.repairing import repair_attachments
 from xiqiao.operations.schema import MIGRATIONS
 from xiqiao.organisation.models import Unit
 
@@ -115,7 +115,7 @@ def test_removed_attachment_is_repaired_only_if_a_final_version_still_lists_it(
     for digest in digests:
         damage(settings.files_folder, digest)
     with in_db:
-        assert mend_attachments(now()) == set()
+        assert repair_attachments(now()) == set()
         assert [is_intact(path_of(digest)) for digest in digests] == [True, False]
 
 

@@ -9,7 +9,7 @@ import pytest
 
 from xiqiao.operations.backups import databases
 from xiqiao.operations.backups.databases import client_path
-from xiqiao.operations.faults import BackupFault
+from xiqiao.operations.errors import BackupError
 
 
 def server(version: int) -> object:
@@ -41,12 +41,12 @@ def test_compatible_pg_dump_is_used(install, client_version, server_version):
 @pytest.mark.parametrize(("client_version", "server_version"), [(17, 15), (18, 16), (15, 16), (16, 18)])
 def test_incompatible_pg_restore_is_refused_until_a_matching_one_is_installed(install, client_version, server_version):
     install(client_version)
-    with pytest.raises(BackupFault, match=f"apt-get install postgresql-client-{server_version}"):
+    with pytest.raises(BackupError, match=f"apt-get install postgresql-client-{server_version}"):
         client_path("pg_restore", server(server_version))
     path = install(server_version, is_servers=True)
     assert client_path("pg_restore", server(server_version)) == path
 
 
 def test_missing_pg_dump_error_says_what_to_install(install):
-    with pytest.raises(BackupFault, match="没有找到 pg_restore。请安装 PostgreSQL 15 的客户端"):
+    with pytest.raises(BackupError, match="没有找到 pg_restore。请安装 PostgreSQL 15 的客户端"):
         client_path("pg_restore", server(15))

@@ -23,7 +23,7 @@ from xiqiao.operations.backups import actions as backup
 from xiqiao.operations.backups import databases
 from xiqiao.operations.backups.actions import create_backup, delete_leftovers
 from xiqiao.operations.backups.copy_lock import copying
-from xiqiao.operations.faults import cause_of
+from xiqiao.operations.errors import cause_of
 from xiqiao.operations.opening import why_not_opened
 
 

@@ -1,4 +1,4 @@
-"""A night reads each copy of an attachment once, and still finds and mends damage."""
+"""A night reads each copy of an attachment once, and still finds and repairs damage."""
 
 import os
 from datetime import timedelta
@@ -14,7 +14,7 @@ from xiqiao.operations import nightly
 from xiqiao.operations.backups import readings
 from xiqiao.operations.backups.actions import create_backup, list_backups
 from xiqiao.operations.backups.attachments import place_in
-from xiqiao.operations.job_status import night_faults
+from xiqiao.operations.job_status import night_problems
 
 
 @pytest.fixture
@@ -22,11 +22,11 @@ def disk(app, tmp_path, monkeypatch):
     return mounted_disk(app, tmp_path / "disk", monkeypatch)
 
 
-def faults_of_the_next_night():
+def errors_of_the_next_night():
     db.session.rollback()
     with time_machine.travel(now() + timedelta(days=1)):
         nightly.nightly()
-    return [fault.subject for fault in night_faults()]
+    return [error.subject for error in night_problems()]
 
 
 def rot(files, digest):
@@ -45,21 +45,21 @@ def test_night_reads_an_attachment_once_on_each_disk(
     create_backup()
     paths = []
     monkeypatch.setattr(readings, "is_intact", lambda path: paths.append(path) or is_intact(path))
-    assert faults_of_the_next_night() == []
+    assert errors_of_the_next_night() == []
     assert len(paths) == expected
 
 
-def test_each_night_reads_again_and_mends_the_data(context, attachment, disk, settings):
+def test_each_night_reads_again_and_repairs_the_data(context, attachment, disk, settings):
     nightly.nightly()
     rot(settings.files_folder, attachment)
-    assert faults_of_the_next_night() == []
+    assert errors_of_the_next_night() == []
     assert is_intact(path_of(attachment))
 
 
 def test_night_links_no_rotten_copy_and_leaves_the_older_backup_as_it_is(context, attachment, disk):
     nightly.nightly()
     rot(list_backups()[0].files, attachment)
-    assert faults_of_the_next_night() == []
+    assert errors_of_the_next_night() == []
     older, newer = sorted(list_backups(), key=lambda backup: backup.made_at)
     assert [is_intact(place_in(backup.files, attachment)) for backup in (older, newer)] == [False, True]
 
@@ -67,7 +67,7 @@ def test_night_links_no_rotten_copy_and_leaves_the_older_backup_as_it_is(context
 def test_night_finds_a_rotten_copy_in_a_backup_made_earlier_that_day(context, attachment, disk):
     rot(create_backup().files, attachment)
     nightly.nightly()
-    assert [fault.subject for fault in night_faults()] == ["恢复演练"]
+    assert [error.subject for error in night_problems()] == ["恢复演练"]
 
 
 def test_attachment_that_changes_during_the_night_is_read_again(context, attachment, settings):

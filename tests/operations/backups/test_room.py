@@ -10,7 +10,7 @@ from xiqiao.files.disk import path_of
 from xiqiao.operations.backups.actions import create_backup, list_backups
 from xiqiao.operations.backups.restore import drill
 from xiqiao.operations.doctor import examine
-from xiqiao.operations.faults import BackupFault
+from xiqiao.operations.errors import BackupError
 
 
 @pytest.fixture
@@ -93,7 +93,7 @@ def test_dashboard_warns_when_too_few_backups_are_kept(in_db, disk, visitor):
 def test_last_three_restorable_backups_are_never_removed_for_space(context, disk):
     former_names = made(3)
     disk.fill()
-    with pytest.raises(BackupFault, match="磁盘空间不够"):
+    with pytest.raises(BackupError, match="磁盘空间不够"):
         create_backup()
     assert names() == former_names
 
@@ -114,7 +114,7 @@ def test_no_backup_is_removed_if_that_would_not_free_enough_space(context, disk)
     former_names = made(5)
     stored_file(2, 12_000_000)
     disk.fill()
-    with pytest.raises(BackupFault, match="磁盘空间不够"):
+    with pytest.raises(BackupError, match="磁盘空间不够"):
         create_backup()
     assert names() == former_names
 

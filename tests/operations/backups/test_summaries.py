@@ -14,7 +14,7 @@ from xiqiao.operations.backups import actions, manifest
 from xiqiao.operations.backups.actions import create_backup, list_backups
 from xiqiao.operations.backups.restore import drill
 from xiqiao.operations.backups.summaries import SUMMARIES
-from xiqiao.operations.faults import BackupFault
+from xiqiao.operations.errors import BackupError
 
 
 class Manifest(dict):
@@ -152,7 +152,7 @@ def test_damaged_head_in_one_manifest_leaves_the_others_listed(backup, in_db, ru
 
 def test_listed_backup_with_a_rotten_manifest_fails_its_drill(context, backup, rot):
     rot(backup)
-    with pytest.raises(BackupFault, match="清单坏了"):
+    with pytest.raises(BackupError, match="清单坏了"):
         drill(list_backups()[0])
 
 
@@ -178,7 +178,7 @@ def test_full_disk_keeps_three_backups_that_restore_besides_a_rotten_one(context
     rot(backups[-1])
     disk.fill()
     disk.size += 500_000
-    with pytest.raises(BackupFault, match="磁盘空间不够"):
+    with pytest.raises(BackupError, match="磁盘空间不够"):
         create_backup()
     assert all(backup.folder.exists() for backup in backups)
 

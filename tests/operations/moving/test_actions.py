@@ -184,12 +184,12 @@ def test_restoring_a_postgresql_backup_on_sqlite_asks_for_database_url(town, url
 
 
 def test_move_to_postgresql_fails_and_names_the_row_if_a_value_is_too_long(town, url):
-    for value, fault in (
+    for value, error in (
         (f"'{'长' * 300}'", "表 unit 里 id=3 的一行搬不过去：name 有 300 个字"),
         (f"'东{' ' * 300}'", "表 unit 里 id=3 的一行搬过去以后不一致"),  # PostgreSQL cuts spaces off without a word
     ):
         execute(town, f"UPDATE unit SET name = {value} WHERE id = 3")
-        assert fault in move(url, code=1)
+        assert error in move(url, code=1)
         assert load_settings().is_sqlite
     execute(town, "UPDATE unit SET name = '东九' WHERE id = 3")
     assert "已搬完并核对" in move(url)

@@ -15,7 +15,7 @@ from tests.operations.releases.instances import shift_clock, upgraded
 from tests.support import engines
 from tests.support.cast import one
 from xiqiao.appraisal.results.queries import results_of, valid_set
-from xiqiao.audit.queries import first_fault
+from xiqiao.audit.queries import first_error
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import content_in, is_unchanged
 
@@ -49,7 +49,7 @@ def test_old_draft_becomes_final_with_its_head_printed_once(visitor, in_db):
     clerk.fill_in("/meetings/2/confirmation/paper")
     text = "".join(paper_lines(clerk, 2))
     assert (text.count("祠堂"), "听取修缮方案。" in text) == (1, True)
-    assert in_db(first_fault) is None
+    assert in_db(first_error) is None
 
 
 def test_submitted_yearbook_keeps_its_content_and_its_readers(visitor):

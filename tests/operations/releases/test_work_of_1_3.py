@@ -21,7 +21,7 @@ from tests.support.cast import one
 from xiqiao.appraisal.paper_sheets.actions import code_of
 from xiqiao.appraisal.results.queries import results_of, valid_set
 from xiqiao.appraisal.sheets.models import Mark
-from xiqiao.audit.queries import first_fault
+from xiqiao.audit.queries import first_error
 from xiqiao.core.db import db
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import content_in, is_unchanged
@@ -58,7 +58,7 @@ def test_old_draft_with_a_numbered_head_gets_a_summary_and_becomes_final_as_a_ta
     lines = paper_lines(clerk, 2)
     assert (lines[lines.index("地点") + 1], lines[lines.index("主持人") + 1]) == ("榕树头", "温家兴")
     assert "李丽华：因病" in "".join(lines)
-    assert in_db(first_fault) is None
+    assert in_db(first_error) is None
 
 
 def test_paper_sheet_gets_its_second_copy_and_an_excessive_deduction_keeps_its_points(visitor, lin, in_db):

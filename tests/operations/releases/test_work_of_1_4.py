@@ -19,7 +19,7 @@ from tests.support import engines
 from tests.support.cast import account, member, one
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.appraisal.sheets.queries import current_marks
-from xiqiao.audit.queries import first_fault
+from xiqiao.audit.queries import first_error
 from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -77,4 +77,4 @@ def test_backup_of_the_release_brings_back_its_photograph_and_is_upgraded(app, i
         result = app.test_cli_runner().invoke(args=command, catch_exceptions=False)
         assert result.exit_code == 0, result.output
     assert is_intact(photograph)
-    assert in_db(first_fault) is None
+    assert in_db(first_error) is None

@@ -26,7 +26,7 @@ LARGEST_PHOTOGRAPH = 10 * MEGABYTE
 bp = Blueprint("mark_photograph", __name__, url_prefix="/sheets/<int:station_id>/photographs/<int:indicator_id>")
 
 
-def photographs_page(sheet: ScoreSheet, indicator: Indicator, faults: list[str], status: int = 200) -> Response:
+def photographs_page(sheet: ScoreSheet, indicator: Indicator, errors: list[str], status: int = 200) -> Response:
     return render_page(
         "appraisal/judging/photographs.html",
         status,
@@ -35,7 +35,7 @@ def photographs_page(sheet: ScoreSheet, indicator: Indicator, faults: list[str],
         most_photographs=in_force(MOST_PHOTOGRAPHS),
         largest_photograph=f"{LARGEST_PHOTOGRAPH // MEGABYTE} MB",
         photographs=photographs_on(sheet.id)[indicator.id],
-        faults=faults,
+        errors=errors,
         why_not=refusal_of(refuse_unmarkable, sheet, indicator),
     )
 
@@ -56,7 +56,7 @@ def inspect_photographs() -> list[Received]:
 
 @bp.get("")
 def index(station_id: int, indicator_id: int) -> Response:
-    return photographs_page(own_sheet(station_id), indicator_of(indicator_id), faults=[])
+    return photographs_page(own_sheet(station_id), indicator_of(indicator_id), errors=[])
 
 
 @bp.post("")
@@ -70,23 +70,23 @@ def add(station_id: int, indicator_id: int) -> Response:
     sheet = own_sheet(station_id)
     indicator = indicator_of(indicator_id)
     if not received_files:
-        return photographs_page(sheet, indicator, faults=["请先选照片。"], status=422)
-    faults = []
+        return photographs_page(sheet, indicator, errors=["请先选照片。"], status=422)
+    errors = []
     for received_file in received_files:
         image = received_file.inspected
         if image is None:
-            faults.append(f"{received_file.name}：{received_file.fault}")
+            errors.append(f"{received_file.name}：{received_file.error}")
             continue
         key = digest_of(image.content)[:KEY_LENGTH]
         try:
             add_photograph(sheet, indicator, image=image, key=key, by=current_user, at=now())
         except RuleBroken as error:
-            faults.append(f"{received_file.name}：{error.sentence}")
-    if len(faults) == len(received_files):
-        return photographs_page(sheet, indicator, faults=faults, status=422)
-    for fault in faults:
-        flash_message(fault, "error")
-    flash_message(f"收到 {len(received_files) - len(faults)} 张照片。")
+            errors.append(f"{received_file.name}：{error.sentence}")
+    if len(errors) == len(received_files):
+        return photographs_page(sheet, indicator, errors=errors, status=422)
+    for message in errors:
+        flash_message(message, "error")
+    flash_message(f"收到 {len(received_files) - len(errors)} 张照片。")
     return redirect_to("mark_photograph.index", station_id=station_id, indicator_id=indicator_id)
 
 
@@ -99,7 +99,7 @@ def add_from_device(station_id: int, indicator_id: int, photograph_key: str) -> 
         sheet = begin_own_sheet(station_id)
         indicator = current_indicator(sheet, indicator_id)
         if not received_files or received_files[0].inspected is None:
-            return refusal_response(received_files[0].fault if received_files else "没有收到照片，请重新选。")
+            return refusal_response(received_files[0].error if received_files else "没有收到照片，请重新选。")
         add_photograph(
             sheet, indicator, image=received_files[0].inspected, key=photograph_key, by=current_user, at=now()
         )

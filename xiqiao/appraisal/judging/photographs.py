@@ -13,7 +13,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.files.settings import SUFFIXES
-from xiqiao.files.store import digest_of, mend_content, store_unlogged
+from xiqiao.files.store import digest_of, repair_content, store_unlogged
 from xiqiao.files.uploads import Inspected, clean_file_name
 from xiqiao.rulebook.queries import in_force
 
@@ -32,7 +32,7 @@ def add_photograph(
     for photograph in photographs:
         if photograph.key == key:
             if photograph.file.digest == digest_of(image.content):
-                mend_content(image)
+                repair_content(image)
             return photograph
     refuse_unmarkable(sheet, indicator)
     if not re.fullmatch(f"[0-9a-f]{{{KEY_LENGTH}}}", key):

@@ -92,7 +92,7 @@ def next_step(round_: Round, to_review: Sequence[Station]) -> DueStep:
 
 
 def _ready_step(round_: Round) -> DueStep:
-    """Return the step that begins the next stage once nothing blocks it, with any button to mend the panel first."""
+    """Return the step that begins the next stage once nothing blocks it, with any button to repair the panel first."""
     text, label = READY[round_.next_stage]
     if round_.switches.applies and (places := places_to_enter(round_)):
         text = f"{town_wording(text)}。{first_five(place.name for place in places)}还没有申报，结束以后不能再报"

@@ -44,7 +44,7 @@ def make_rubric(
 
     If the category has a version with the same lines, return that one, which keeps its own name and source.
     """
-    refuse("".join(table_faults(lines)))
+    refuse("".join(table_errors(lines)))
     indicators = [new_indicator(position, line) for position, line in enumerate(lines, 1)]
     digest = content_digest(category, indicators)
     if existing := db.session.scalars(whole_rubrics().where(RubricVersion.digest == digest)).first():
@@ -85,16 +85,16 @@ def new_indicator(position: int, line: DraftLine) -> Indicator:
     )
 
 
-def table_faults(lines: Sequence[DraftLine]) -> Iterator[str]:
-    """Yield a message for each fault that prevents these lines from becoming a version."""
+def table_errors(lines: Sequence[DraftLine]) -> Iterator[str]:
+    """Yield a message for each error that prevents these lines from becoming a version."""
     if not lines:
         yield "考评表是空的。"
     for number, times in Counter(line.number for line in lines).items():
         if times > 1:
             yield f"序号“{number}”出现了 {times} 次。"
     for line in lines:
-        if fault := _line_fault(line):
-            yield f"第 {line.number} 项“{line.title}”{fault}。"
+        if error := _line_error(line):
+            yield f"第 {line.number} 项“{line.title}”{error}。"
     if office_weight_of(lines) and not any(line.is_marked and line.gathering is Gathering.PER_JUDGE for line in lines):
         yield "至少要有一项由评委打分。"
     weight = weight_of(lines)
@@ -102,7 +102,7 @@ def table_faults(lines: Sequence[DraftLine]) -> Iterator[str]:
         yield f"各项分值（权重）加起来是 {points_text(weight)}，应当正好 100。"
 
 
-def _line_fault(line: DraftLine) -> str:
+def _line_error(line: DraftLine) -> str:
     """Return why judges could not mark this line, or "" if they can."""
     if line.lacks_points:
         return "还没有填分值"

@@ -14,9 +14,9 @@ REQUIRED_PROPERTIES = ("UID", "DTSTAMP", "DTSTART", "SUMMARY")
 
 
 def check_feed(content: bytes) -> Iterator[tuple[int, str]]:
-    """Yield line number and message for each fault for which calendar programs may refuse a file.
+    """Yield line number and message for each error for which calendar programs may refuse a file.
 
-    The number is 0 for a fault of the whole file. Only line ends and events are checked, so a well-formed file
+    The number is 0 for an error of the whole file. Only line ends and events are checked, so a well-formed file
     without events passes, even a vCard.
     """
     for number, line in enumerate(BytesIO(content), 1):

@@ -1,1 +1,1 @@
-"""Times of day, spans of days, and faults of the clock."""
+"""Times of day, spans of days, and errors of the clock."""

@@ -1,4 +1,4 @@
-"""Marks of the story's judges: each station has faults that add up to about the score which it is meant to get."""
+"""Marks of the story's judges: each station has defects that add up to about the score which it is meant to get."""
 
 import random
 from collections import Counter
@@ -13,11 +13,11 @@ from xiqiao.appraisal.sheets.marks import MarkEntry, points_for
 from xiqiao.demo.material import rows_of
 from xiqiao.demo.round_maker import entry_for
 
-#: Most faults at one indicator.
-MOST_FAULTS = 3
+#: Most defects at one indicator.
+MOST_DEFECTS = 3
 #: Most points by which the sheets of two judges differ.
 MOST_DIFFERENCE = 3
-#: Weight of an indicator that has no row in the table `faults`.
+#: Weight of an indicator that has no row in the table `defects`.
 USUAL_WEIGHT = 3
 
 
@@ -36,54 +36,54 @@ class Marker:
 
     def __init__(self, indicators: Sequence[Indicator]) -> None:
         self.indicators = indicators
-        self.rows = {row["indicator"]: row for row in rows_of("faults")}
+        self.rows = {row["indicator"]: row for row in rows_of("defects")}
         self.total = sum(indicator.most for indicator in indicators)
-        #: Points that each further fault costs, by indicator id.
+        #: Points that each further defect costs, by indicator id.
         self.costs = {indicator.id: self.costs_of(indicator) for indicator in indicators}
 
     def costs_of(self, indicator: Indicator) -> list[Decimal]:
-        points = [points_for(indicator, self.entry(indicator, count).entry) for count in range(MOST_FAULTS + 1)]
+        points = [points_for(indicator, self.entry(indicator, count).entry) for count in range(MOST_DEFECTS + 1)]
         return [before - after for before, after in pairwise(points) if before > after]
 
-    def entry(self, indicator: Indicator, fault_count: int) -> MarkEntry:
-        """Return the mark for this many faults. In a survey a fault is a person who chooses the second answer."""
+    def entry(self, indicator: Indicator, defect_count: int) -> MarkEntry:
+        """Return the mark for this many defects. In a survey a defect is a person who chooses the second answer."""
         scale = indicator.scale
         if indicator.kind is IndicatorKind.SURVEY:
-            answers = ((scale.people or 10) - fault_count, fault_count, 0)[: len(scale.answers)]
+            answers = ((scale.people or 10) - defect_count, defect_count, 0)[: len(scale.answers)]
             return MarkEntry(",".join(map(str, answers)))
         if indicator.kind is IndicatorKind.COUNT and scale.per:
-            return MarkEntry(str(max(int(scale.most / scale.per) - fault_count, 0)))
+            return MarkEntry(str(max(int(scale.most / scale.per) - defect_count, 0)))
         if _is_rate(indicator):
-            return MarkEntry(str(max(scale.most - fault_count, Decimal(0))))
-        mark = entry_for(indicator, strictness=fault_count, number=0)
+            return MarkEntry(str(max(scale.most - defect_count, Decimal(0))))
+        mark = entry_for(indicator, strictness=defect_count, number=0)
         return replace(mark, reason=self.rows[indicator.title]["reason"]) if mark.reason else mark
 
-    def faults_for(self, score: float, indicators: Sequence[Indicator], rng: random.Random) -> Counter[int]:
-        """Return numbers of faults by indicator id that lead to about `score`, once each judge has added a few."""
+    def defects_for(self, score: float, indicators: Sequence[Indicator], rng: random.Random) -> Counter[int]:
+        """Return numbers of defects by indicator id that lead to about `score`, once each judge has added a few."""
         lost_points = self.total * Decimal(100 - score) / 100 - Decimal(MOST_DIFFERENCE) / 2
-        return self.with_more_faults(Counter(), lost_points, indicators, rng)
+        return self.with_more_defects(Counter(), lost_points, indicators, rng)
 
     def noticed_by_a_judge(
-        self, faults: Counter[int], indicators: Sequence[Indicator], rng: random.Random
+        self, defects: Counter[int], indicators: Sequence[Indicator], rng: random.Random
     ) -> Counter[int]:
-        """Return `faults` with a few that the other judges may miss."""
-        return self.with_more_faults(faults, Decimal(rng.uniform(0, MOST_DIFFERENCE)), indicators, rng)
+        """Return `defects` with a few that the other judges may miss."""
+        return self.with_more_defects(defects, Decimal(rng.uniform(0, MOST_DIFFERENCE)), indicators, rng)
 
-    def with_more_faults(
-        self, faults: Counter[int], points: Decimal, indicators: Sequence[Indicator], rng: random.Random
+    def with_more_defects(
+        self, defects: Counter[int], points: Decimal, indicators: Sequence[Indicator], rng: random.Random
     ) -> Counter[int]:
-        """Return `faults` with further ones, which together cost at most these points."""
-        faults = faults.copy()
+        """Return `defects` with further ones, which together cost at most these points."""
+        defects = defects.copy()
         while affordable := [
             (indicator, cost)
             for indicator in indicators
-            for cost in self.costs[indicator.id][faults[indicator.id] :][:1]
+            for cost in self.costs[indicator.id][defects[indicator.id] :][:1]
             if cost <= points
         ]:
             weights = [
                 int(self.rows.get(indicator.title, {}).get("weight", USUAL_WEIGHT)) for indicator, _ in affordable
             ]
             ((indicator, cost),) = rng.choices(affordable, weights)
-            faults[indicator.id] += 1
+            defects[indicator.id] += 1
             points -= cost
-        return faults
+        return defects

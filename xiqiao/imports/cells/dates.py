@@ -10,7 +10,7 @@ from xiqiao.imports.cells.readers import (
     NOTHING,
     CellInDoubt,
     LeftOut,
-    Mended,
+    Repaired,
     Value,
     shown_text,
     text_of,
@@ -67,16 +67,16 @@ def partial_date(cell: Any) -> Value:
     if isinstance(cell, int | float) and not isinstance(cell, bool):
         return _number_as_date(cell)
     if isinstance(cell, dict) and "was" in cell:  # `formats/unpacking` has corrected the day
-        return Mended(cell["d"], f"表里是 {cell['was']}")
+        return Repaired(cell["d"], f"表里是 {cell['was']}")
     text = REMARK_AFTER_DATE.sub("", plain_signs(text_of(cell)))
     if evening := LATE_EVENING.fullmatch(text):
         next_day = date.fromisoformat(str(whole_date(evening[1]))) + timedelta(days=1)
-        return Mended(next_day.isoformat(), f"表里是 {text}")
+        return Repaired(next_day.isoformat(), f"表里是 {text}")
     if not text or text in NOTHING or EMPTY_DATE.fullmatch(text):
         return None
     if SERIAL_TEXT.fullmatch(text):
         day = _number_as_date(int(text))
-        return day if isinstance(day, Mended) else Mended(str(day), f"表里是 {text}")
+        return day if isinstance(day, Repaired) else Repaired(str(day), f"表里是 {text}")
     if english := ENGLISH_DATE.fullmatch(text):
         day_before, month_name, day_after, year = english.groups()
         day_number = int(day_before or day_after or 0) or None
@@ -148,7 +148,7 @@ def _number_as_date(cell: float) -> str | None:
         raise UnreadableDate(NO_DATE)
     day = PartialDate.of(SERIAL_START + timedelta(days=int(cell)))
     if month := MONTH_WITHOUT_ZERO.fullmatch(digits):
-        return Mended(day.iso, f"表里是 {month[0]}，如果是指{month[1]}年{month[2]}月，请改成 {month[1]}-{month[2]}")
+        return Repaired(day.iso, f"表里是 {month[0]}，如果是指{month[1]}年{month[2]}月，请改成 {month[1]}-{month[2]}")
     return day.iso
 
 

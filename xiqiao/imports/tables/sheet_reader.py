@@ -7,7 +7,7 @@ from typing import Any
 
 from xiqiao.imports.cells.columns import Column, plain_header, spaceless
 from xiqiao.imports.cells.plan_dates import is_yearless, with_year, year_in
-from xiqiao.imports.cells.readers import CellFault, CellInDoubt, LeftOut, Mended, person_name, shown_text
+from xiqiao.imports.cells.readers import CellError, CellInDoubt, LeftOut, Repaired, person_name, shown_text
 from xiqiao.imports.headers.headings import SECTIONS, ColumnHeading
 from xiqiao.imports.headers.row_states import COME_IN, ROW_STATE
 from xiqiao.imports.tables.invalid_rows import note_invalid, note_invalid_title, note_remarks, summarise_remarks
@@ -197,7 +197,7 @@ class SheetReader:
                 row.values[column.key] = value
                 if column.second_value:
                     row.values |= column.second_values(cell)
-                if isinstance(value, Mended):
+                if isinstance(value, Repaired):
                     table.note(WARNING, value.remark, index=index, cell=cell, row=row)
             except CellInDoubt as doubt:
                 answer = self._answer_or_ask(
@@ -293,7 +293,7 @@ class SheetReader:
         """Return a date cell completed with `month` and the list's year where it lacks them; other cells unchanged.
 
         If no year is known, a date that Excel stored keeps the year in which it was typed, and any other date without a
-        year raises CellFault.
+        year raises CellError.
         """
         if not column.year_above:
             return cell
@@ -307,5 +307,5 @@ class SheetReader:
         if not is_yearless(cell):
             return cell
         if self.year is None and not isinstance(cell, dict):
-            raise CellFault("没有写年份，请说明是哪一年的，或写成 2027-3-5 这样。", FindingKind.NO_YEAR)
+            raise CellError("没有写年份，请说明是哪一年的，或写成 2027-3-5 这样。", FindingKind.NO_YEAR)
         return with_year(cell, self.year) if self.year else cell

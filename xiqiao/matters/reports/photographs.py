@@ -37,7 +37,7 @@ def add_photographs(matter: Matter, received: Sequence[Received]) -> Matter:
     for photograph in received:
         if photograph.inspected is None:
             raise RuleBroken(
-                f"照片“{photograph.name}”没有收下：{photograph.fault}其他内容都还在，照片请重新选，或不选直接提交。"
+                f"照片“{photograph.name}”没有收下：{photograph.error}其他内容都还在，照片请重新选，或不选直接提交。"
             )
         matter.files.append(store_unlogged(photograph.inspected, photograph.name, by=by, at=now()))
     return matter

@@ -71,7 +71,7 @@ def receive(code: str) -> Response:
     upload, meeting, issuer = access_or_404(code)  # the code may have been closed during the inspection
     result = add_attachments(meeting, received, phone_upload=upload, by=issuer, at=now())
     if not received:
-        result.faults.append("请先选照片。")
+        result.errors.append("请先选照片。")
     if result.added or result.duplicates:
         upload.bind(device)
     return phone_page(upload, meeting, result)

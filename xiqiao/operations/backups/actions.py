@@ -17,7 +17,7 @@ from sqlalchemy import inspect
 from xiqiao.audit.record import audit_log
 from xiqiao.core.clock import local, now
 from xiqiao.core.db import db
-from xiqiao.file_owners import own_backup_paths, owner_fault
+from xiqiao.file_owners import own_backup_paths, owner_error
 from xiqiao.files.disk import PART, gone_afterwards, sync_file, sync_folder
 from xiqiao.operations.backups.attachments import (
     AttachmentSource,
@@ -29,12 +29,12 @@ from xiqiao.operations.backups.attachments import (
 )
 from xiqiao.operations.backups.copy_lock import copying, delete_unfinished
 from xiqiao.operations.backups.databases import drop_scratch_databases, dump, live_connection
-from xiqiao.operations.backups.folder import claim_folder, folder_fault, note_other_disk, other_owner_fault
+from xiqiao.operations.backups.folder import claim_folder, folder_error, note_other_disk, other_owner_error
 from xiqiao.operations.backups.manifest import Backup, manifest_entry, write_manifest
 from xiqiao.operations.backups.replacing import RESTORING
 from xiqiao.operations.backups.room import backups_to_remove, octets_needed
 from xiqiao.operations.backups.summaries import summarised_backups
-from xiqiao.operations.faults import FAULTS, BackupFault, as_backup_fault, cause_of, refuse_without_room
+from xiqiao.operations.errors import ERRORS, BackupError, as_backup_error, cause_of, refuse_without_room
 from xiqiao.operations.schema import why_not_served
 from xiqiao.operations.settings import BACKUPS_KEPT, settings
 
@@ -61,7 +61,7 @@ def damaged_backups(backups: Sequence[Backup] | None = None) -> list[str]:
 
 def backup_folders() -> list[Path]:
     """Return the folders of the backups by descending name, or none if they belong to another installation."""
-    if other_owner_fault():
+    if other_owner_error():
         return []
     folders = (path for path in settings().backups.glob("*") if path.is_dir() and not path.name.startswith("."))
     # The root folder of a disk has a `lost+found`, which belongs to the file system.
@@ -71,12 +71,12 @@ def backup_folders() -> list[Path]:
 def create_backup(*, keeps_others: bool = False) -> Backup:
     """Make a backup, log it, commit, and remove the oldest ones beyond BACKUPS_KEPT.
 
-    With `keeps_others` none is removed, not even to make room. Raises BackupFault if it cannot be made or logged.
+    With `keeps_others` none is removed, not even to make room. Raises BackupError if it cannot be made or logged.
     """
     root = settings().backups
-    if why_not := folder_fault():
-        raise BackupFault(f"没有备份：{why_not}")
-    with as_backup_fault("备份"):
+    if why_not := folder_error():
+        raise BackupError(f"没有备份：{why_not}")
+    with as_backup_error("备份"):
         root.mkdir(mode=0o700, parents=True, exist_ok=True)
         with copying(root, delete_leftovers):
             backup = _copy_everything(root, keeps_others=keeps_others)
@@ -85,9 +85,9 @@ def create_backup(*, keeps_others: bool = False) -> Backup:
         if why_not_served() is None:  # before an upgrade the log may have another schema
             audit_log("backup.made", by=None, name=backup.name, octets=backup.octets)
             db.session.commit()
-    except FAULTS as error:
+    except ERRORS as error:
         db.session.rollback()
-        raise BackupFault(f"已备份到 {backup.folder}，但没能记入日志：{cause_of(error)}。") from error
+        raise BackupError(f"已备份到 {backup.folder}，但没能记入日志：{cause_of(error)}。") from error
     if keeps_others:
         return backup
     for old_backup in list_backups(reread=True)[BACKUPS_KEPT:]:
@@ -108,17 +108,17 @@ def _copy_everything(root: Path, *, keeps_others: bool) -> Backup:
 
 
 def wanted_digests() -> set[str]:
-    """Return the attachments on the disk, and those that only the database still knows. Raises BackupFault."""
+    """Return the attachments on the disk, and those that only the database still knows. Raises BackupError."""
     if settings().is_sqlite and not settings().sqlite_path.exists():  # opening it would create it
-        raise BackupFault(NO_DATA)
+        raise BackupError(NO_DATA)
     with live_connection() as connection:
         if not inspect(connection).has_table("file"):
-            raise BackupFault(NO_DATA)
+            raise BackupError(NO_DATA)
         return registered_digests(connection) | stored_digests(settings().files_folder)
 
 
 def make_room(sources: Sequence[AttachmentSource]) -> bool:
-    """Remove old backups if the new one needs their room, and return whether any went. Raises BackupFault."""
+    """Remove old backups if the new one needs their room, and return whether any went. Raises BackupError."""
     octets = octets_needed(sources)
     old_backups = backups_to_remove(list_backups(), octets, sources)
     for old_backup in old_backups:
@@ -128,10 +128,10 @@ def make_room(sources: Sequence[AttachmentSource]) -> bool:
 
 
 def write_backup(part: Path, sources: Sequence[AttachmentSource] = (), *, has_made_room: bool = False) -> Backup:
-    """Copy everything into the folder `part`, then give it its final name. Raises BackupFault."""
+    """Copy everything into the folder `part`, then give it its final name. Raises BackupError."""
     facts = {"made_at": now().isoformat(), "engine": db.engine.name, **dump(part)}
     if facts["head"] is None:
-        raise BackupFault(NO_DATA)
+        raise BackupError(NO_DATA)
     database_entries = {path.name: manifest_entry(path) for path in part.iterdir()}
     for source in sources:
         add_attachment(source.path, part / "files")
@@ -199,22 +199,22 @@ def sync_tree(folder: Path) -> None:
 
 
 def find_backup(name: str | None) -> Backup:
-    """Return the backup with this name, or the newest one. Raises BackupFault."""
+    """Return the backup with this name, or the newest one. Raises BackupError."""
     backup = next((backup for backup in list_backups(reread=True) if name in (None, backup.name)), None)
     if backup is None:
         name_text = "" if name is None else f"名为 {name} 的"
-        raise BackupFault(backups_fault() or f"{settings().backups} 里没有{name_text}完整备份。")
+        raise BackupError(backups_error() or f"{settings().backups} 里没有{name_text}完整备份。")
     return backup
 
 
-def backups_fault() -> str:
+def backups_error() -> str:
     """Return a sentence if the backups belong to another installation or system user; else "".
 
     Owners of files are only looked at if they may be why backups cannot be read.
     """
-    if why_not := other_owner_fault():
+    if why_not := other_owner_error():
         return why_not
     folder = settings().backups
     if folder.exists() and (damaged_backups() or not list_backups()):
-        return owner_fault(settings().instance, own_backup_paths(folder))
+        return owner_error(settings().instance, own_backup_paths(folder))
     return ""

@@ -18,7 +18,7 @@ from sqlalchemy import Connection, column, inspect, select, table, union
 from xiqiao.files.disk import PART, gone_afterwards, link_or_copy
 from xiqiao.operations.backups.manifest import Backup
 from xiqiao.operations.backups.readings import is_found_intact
-from xiqiao.operations.faults import BackupFault
+from xiqiao.operations.errors import BackupError
 from xiqiao.operations.settings import settings
 
 DIGEST = re.compile("[0-9a-f]{64}")
@@ -110,12 +110,12 @@ def find_sources(digests: Iterable[str], backups: Sequence[Backup]) -> list[Atta
 
 
 def add_attachment(source: Path, files: Path) -> None:
-    """Link or copy a whole attachment into a backup. Raises BackupFault if the disk does not keep the copy."""
+    """Link or copy a whole attachment into a backup. Raises BackupError if the disk does not keep the copy."""
     target = place_in(files, source.name)
     target.parent.mkdir(parents=True, exist_ok=True)
     link_or_copy(source, target)
     if not target.samefile(source) and not is_found_intact(target, reread=True):
-        raise BackupFault("没有备份：附件写到备份盘上就变了。请换一块备份盘。")
+        raise BackupError("没有备份：附件写到备份盘上就变了。请换一块备份盘。")
 
 
 def is_linkable(files: Path, part: Path) -> bool:

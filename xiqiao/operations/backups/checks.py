@@ -8,13 +8,13 @@ from sqlalchemy import Engine
 from xiqiao.core.db import db
 from xiqiao.operations.backups.databases import POSTGRESQL_COPY, SQLITE_COPY, database_facts, restored_copy
 from xiqiao.operations.backups.manifest import Backup, manifest_entry
-from xiqiao.operations.faults import FAULTS, BackupFault
+from xiqiao.operations.errors import ERRORS, BackupError
 
 #: Values of the manifest that a restored database must have, with their labels.
 COMPARED_FACTS = {"counts": "行数", "head": "审计链头", "revision": "数据库版本"}
 
 
-def database_fault(backup: Backup) -> str:
+def database_error(backup: Backup) -> str:
     """Return a sentence if the file of the database is missing or has changed since the backup was made; else ""."""
     name = SQLITE_COPY if backup.manifest["engine"] == "sqlite" else POSTGRESQL_COPY
     path = backup.folder / name
@@ -27,23 +27,23 @@ def database_fault(backup: Backup) -> str:
 
 @contextmanager
 def checked_database(backup: Backup) -> Iterator[Engine]:
-    """Open the database of a backup, and compare it with the manifest. Raises BackupFault if anything differs.
+    """Open the database of a backup, and compare it with the manifest. Raises BackupError if anything differs.
 
     The caller holds the copy lock.
     """
     if backup.manifest["engine"] != db.engine.name:
-        raise BackupFault(
+        raise BackupError(
             "这份备份来自另一种数据库，在这里不能恢复。搬过数据库的，请用搬完以后的备份；"
             "换了机器的，请先把原来 config.toml 里 database_url 那一行写回去。"
         )
-    if fault := database_fault(backup):
-        raise BackupFault(fault)
+    if error := database_error(backup):
+        raise BackupError(error)
     with restored_copy(backup.folder) as copy:
         with copy.connect() as connection:
             facts = database_facts(connection)
         for key, label in COMPARED_FACTS.items():
             if facts[key] != backup.manifest[key]:
-                raise BackupFault(f"恢复出来的{label}与备份时不一致。")
+                raise BackupError(f"恢复出来的{label}与备份时不一致。")
         yield copy
 
 
@@ -51,5 +51,5 @@ def is_restorable(backup: Backup) -> bool:
     try:
         with checked_database(backup):
             return True
-    except (BackupFault, *FAULTS):
+    except (BackupError, *ERRORS):
         return False

@@ -11,7 +11,7 @@ from xiqiao.operations.settings import settings
 OWNER_FILE = "owner"
 
 
-def folder_fault() -> str:
+def folder_error() -> str:
     """Return why no backup can be written to the configured folder, or "" if one can.
 
     A missing folder is never created: while the backup disk is not mounted, it would end up on the system disk.
@@ -26,13 +26,13 @@ def folder_fault() -> str:
     # The note names this folder as one on another disk, but now it is on ours.
     if is_on_our_disk(folder) and note.exists() and note.read_text("utf-8") == str(folder):
         return f"{folder} 原来在另一块磁盘上，那块盘现在没有挂载。请接好备份盘；不再用它的，请删除 {note}。"
-    return other_owner_fault()
+    return other_owner_error()
 
 
-def other_owner_fault() -> str:
+def other_owner_error() -> str:
     """Return a sentence if another installation keeps its backups in the configured folder; else ""."""
     owner = settings().backups / OWNER_FILE
-    with suppress(OSError):  # the file is missing, or unreadable, which `backups_fault` reports
+    with suppress(OSError):  # the file is missing, or unreadable, which `backups_error` reports
         # An empty file is a mark whose writing was interrupted.
         if settings().backup_folder and owner.read_bytes() not in (b"", owner_mark()):
             return (

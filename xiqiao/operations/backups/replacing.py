@@ -9,7 +9,7 @@ from sqlalchemy.exc import DatabaseError
 
 from xiqiao.files.disk import gone_afterwards, link_or_copy, sync_file, sync_folder
 from xiqiao.operations.backups.databases import SQLITE_COPY, administration_engine, database_url
-from xiqiao.operations.faults import BackupFault
+from xiqiao.operations.errors import BackupError
 from xiqiao.operations.settings import settings
 
 #: Suffix of the copy that is about to replace the database.
@@ -66,5 +66,5 @@ def replace_postgresql(new_database: str) -> str | None:
                 connection.execute(text(f'ALTER DATABASE "{name}" RENAME TO "{former_name}"'))
             connection.execute(text(f'ALTER DATABASE "{new_database}" RENAME TO "{name}"'))
     except DatabaseError as error:
-        raise BackupFault(f"没有换上恢复出来的数据库：{error.orig}") from error
+        raise BackupError(f"没有换上恢复出来的数据库：{error.orig}") from error
     return former_name if has_former else None

@@ -26,17 +26,17 @@ from xiqiao.operations.backups.databases import SQLITE_COPY, refuse_if_in_use
 from xiqiao.operations.backups.folder import is_on_our_disk
 from xiqiao.operations.backups.manifest import Backup
 from xiqiao.operations.backups.replacing import replace_database
-from xiqiao.operations.faults import FAULTS, BackupFault, as_backup_fault, refuse_without_room
-from xiqiao.operations.schema import is_older, revision_fault, why_not_served
+from xiqiao.operations.errors import ERRORS, BackupError, as_backup_error, refuse_without_room
+from xiqiao.operations.schema import is_older, revision_error, why_not_served
 from xiqiao.operations.settings import settings
 
 
-class DamagedAttachments(BackupFault):
+class DamagedAttachments(BackupError):
     """Attachments of a backup are missing or changed. Its database can be restored all the same."""
 
 
 def verify(backup: Backup, *, only_listed: bool = False) -> None:
-    """Raise BackupFault if the database differs from the manifest, and DamagedAttachments if an attachment does.
+    """Raise BackupError if the database differs from the manifest, and DamagedAttachments if an attachment does.
 
     `only_listed` skips the attachments that were lost before the backup was made.
     """
@@ -54,8 +54,8 @@ def _damaged_in(files: Path, digests: Iterable[str]) -> set[str]:
 
 
 def drill(backup: Backup, *, only_listed: bool = False) -> dict[str, int]:
-    """Restore into a scratch database, and return its rows per table. Raises BackupFault if anything differs."""
-    with as_backup_fault("演练"):
+    """Restore into a scratch database, and return its rows per table. Raises BackupError if anything differs."""
+    with as_backup_error("演练"):
         verify(backup, only_listed=only_listed)
     counts: dict[str, int] = backup.manifest["counts"]  # `verify` has compared them
     return counts
@@ -75,14 +75,14 @@ def _record_outcome(write_entry: Callable[[], None], *, even_if_older: bool = Fa
         if even_if_older or why_not_served() is None:
             write_entry()
             db.session.commit()
-    except FAULTS:
+    except ERRORS:
         db.session.rollback()
         current_app.logger.exception("the restore is not in the log")
 
 
 @contextmanager
 def checked_copy(backup: Backup) -> Iterator[Engine]:
-    """Restore into a scratch database, which exists within this context. Raises BackupFault if anything differs."""
+    """Restore into a scratch database, which exists within this context. Raises BackupError if anything differs."""
     with copying(backup.folder.parent, delete_leftovers), checked_database(backup) as copy:
         yield copy
 
@@ -91,13 +91,13 @@ def restore(backup: Backup, report: Callable[[str], None] = lambda sentence: Non
     """Check the backup, and replace the present data with it. Return where the former database is kept, if any.
 
     Attachments that were added after the backup stay on the disk, and `xiqiao doctor` reports them as unregistered.
-    Afterwards `report` gets the sentences about damaged attachments. Raises BackupFault.
+    Afterwards `report` gets the sentences about damaged attachments. Raises BackupError.
     """
     revision = backup.manifest["revision"]
-    if (why_not := revision_fault(revision)) and not is_older(revision):  # an older one can be upgraded afterwards
-        raise BackupFault(f"这份备份不能恢复：{why_not}")
+    if (why_not := revision_error(revision)) and not is_older(revision):  # an older one can be upgraded afterwards
+        raise BackupError(f"这份备份不能恢复：{why_not}")
     refuse_if_in_use()
-    with as_backup_fault("恢复"), checked_copy(backup) as copy:
+    with as_backup_error("恢复"), checked_copy(backup) as copy:
         with copy.connect() as connection:
             files, sentences = _files_to_restore(backup, connection)
         # PostgreSQL keeps its data elsewhere, so only a SQLite file needs room here.

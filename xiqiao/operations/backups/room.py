@@ -8,10 +8,10 @@ from contextlib import suppress
 from pathlib import Path
 
 from xiqiao.operations.backups.attachments import AttachmentSource
-from xiqiao.operations.backups.checks import database_fault, is_restorable
+from xiqiao.operations.backups.checks import database_error, is_restorable
 from xiqiao.operations.backups.databases import octets_of_copy
 from xiqiao.operations.backups.manifest import Backup
-from xiqiao.operations.faults import RESERVE, BackupFault
+from xiqiao.operations.errors import RESERVE, BackupError
 from xiqiao.operations.settings import BACKUPS_KEPT, FEWEST_BACKUPS, settings
 
 #: Size of a block where the system does not tell it, as on Windows: the usual one of exFAT, which has the largest.
@@ -57,8 +57,8 @@ def _removable(backups: Sequence[Backup], needed: Collection[Path]) -> list[Back
     restorable_count = 0
     for backup in backups:
         reread = Backup(backup.folder)  # reads its manifest whatever the cache says, and is dropped before the next
-        with suppress(OSError, BackupFault):  # a backup that cannot be read stays
-            if reread.manifest and (restorable_count >= FEWEST_BACKUPS or database_fault(reread)):
+        with suppress(OSError, BackupError):  # a backup that cannot be read stays
+            if reread.manifest and (restorable_count >= FEWEST_BACKUPS or database_error(reread)):
                 removable.append(backup)
             elif is_restorable(reread):
                 restorable_count += 1

@@ -24,7 +24,7 @@ from xiqiao.files.disk import PART, delete_path, gone_afterwards, sync_file, syn
 from xiqiao.operations.backups.actions import create_backup
 from xiqiao.operations.backups.databases import client_path, database_url, octets_of_copy, refuse_if_in_use
 from xiqiao.operations.backups.replacing import set_aside
-from xiqiao.operations.faults import BackupFault, as_backup_fault, refuse_without_room
+from xiqiao.operations.errors import BackupError, as_backup_error, refuse_without_room
 from xiqiao.operations.moving.rows import copy_all_rows
 from xiqiao.operations.schema import migrate, why_not_started
 from xiqiao.operations.settings import settings
@@ -35,12 +35,12 @@ DATABASE_LINE = re.compile(r"""^[ \t]*["']?database_url["']?[ \t]*=.*\n?""", re.
 
 
 def target_settings(target: str, ask_password: Callable[[], str]) -> Settings:
-    """Return the settings after a move to `target`, which is "sqlite" or the URL of PostgreSQL. Raises BackupFault.
+    """Return the settings after a move to `target`, which is "sqlite" or the URL of PostgreSQL. Raises BackupError.
 
     A password that the URL lacks comes from PGPASSWORD, or else from `ask_password` if the server wants one.
     """
     if os.environ.get("DATABASE_URL") or os.environ.get("XIQIAO_DATABASE_URL"):
-        raise BackupFault(
+        raise BackupError(
             "环境变量 DATABASE_URL 会盖过搬迁的结果。请去掉它；现在用的是 PostgreSQL 的，把网址写到 config.toml 的"
             " database_url 里。然后再执行一次。"
         )
@@ -54,13 +54,13 @@ def target_settings(target: str, ask_password: Callable[[], str]) -> Settings:
 
 
 def postgresql_url(target: str) -> URL:
-    fault = BackupFault("请写 sqlite，或者 PostgreSQL 的网址，例如 postgresql://xiqiao@127.0.0.1/xiqiao。")
+    error = BackupError("请写 sqlite，或者 PostgreSQL 的网址，例如 postgresql://xiqiao@127.0.0.1/xiqiao。")
     try:
         url = make_url(target)
     except (ArgumentError, ValueError):
-        raise fault from None
+        raise error from None
     if not target.startswith(POSTGRESQL_SCHEMES) or not url.database:
-        raise fault
+        raise error
     return url
 
 
@@ -75,15 +75,15 @@ def needs_password(url: URL) -> bool:
 def move_database(target: Settings, create_app: AppFactory) -> int | None:
     """Copy and compare all rows, and switch over. Return their number, or None if the move was made before.
 
-    Raises BackupFault, and then the old database is still in use.
+    Raises BackupError, and then the old database is still in use.
     """
     if target.is_sqlite == settings().is_sqlite:
         if not target.is_sqlite and location(database_url()) != location(make_url(target.sqlalchemy_url)):
-            raise BackupFault("数据已经在 PostgreSQL 里。要换一个 PostgreSQL 数据库，请用备份和恢复。")
+            raise BackupError("数据已经在 PostgreSQL 里。要换一个 PostgreSQL 数据库，请用备份和恢复。")
         return None
-    with as_backup_fault("搬迁"):
+    with as_backup_error("搬迁"):
         if why_not := why_not_started():
-            raise BackupFault(why_not)
+            raise BackupError(why_not)
         refuse_if_in_use()
         create_backup()
         db.session.remove()
@@ -94,11 +94,11 @@ def move_database(target: Settings, create_app: AppFactory) -> int | None:
 
 
 def finish_move(target: Settings, create_app: AppFactory) -> str | None:
-    """Make the first backup, since the earlier ones fit only the other engine. Raises BackupFault.
+    """Make the first backup, since the earlier ones fit only the other engine. Raises BackupError.
 
     A SQLite file that is left is renamed, so that nobody goes on working in it. Return its new path.
     """
-    with as_backup_fault("搬迁以后的备份"), opened(target, create_app):
+    with as_backup_error("搬迁以后的备份"), opened(target, create_app):
         former_path = None if target.is_sqlite else set_aside(target.sqlite_path, "before-move")
         if former_path:
             target.sqlite_path.unlink()
@@ -146,7 +146,7 @@ def fill_postgresql(target: Settings, create_app: AppFactory) -> int:
         with source.connect() as old, db.engine.connect() as new:
             client_path("pg_dump", new)  # without it there would be no backups after the move
             if not is_replaceable(old, new):
-                raise BackupFault("那个数据库里已经有别的数据。请给一个空的。")
+                raise BackupError("那个数据库里已经有别的数据。请给一个空的。")
         return fill(source)
 
 

@@ -10,13 +10,13 @@ from xiqiao.files.disk import is_intact, path_of
 from xiqiao.files.models import File
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.operations.backups.attachments import attached_digests, first_whole
-from xiqiao.operations.backups.models import AttachmentFault
+from xiqiao.operations.backups.models import DamagedAttachment
 from xiqiao.operations.backups.readings import is_found_intact
 from xiqiao.operations.backups.restore import attachment_folders, restore_files
-from xiqiao.operations.settings import MENDED_SHOWN
+from xiqiao.operations.settings import REPAIRED_SHOWN
 
 
-def mend_attachments(at: datetime) -> set[str]:
+def repair_attachments(at: datetime) -> set[str]:
     """Put back each attachment of a record of which a backup has a whole copy, and commit. Return the lost digests."""
     with reading_aside():
         damaged = _damaged_in_use()
@@ -27,10 +27,10 @@ def mend_attachments(at: datetime) -> set[str]:
         if copy:
             restore_files([copy])
             if digest in attachments:  # a thumbnail is not worth a line
-                db.session.merge(AttachmentFault(digest=digest, is_mended=True, found_at=at))
+                db.session.merge(DamagedAttachment(digest=digest, is_mended=True, found_at=at))
                 db.session.commit()
-    is_old = AttachmentFault.found_at < at - MENDED_SHOWN
-    db.session.execute(delete(AttachmentFault).where(AttachmentFault.is_mended, is_old))
+    is_old = DamagedAttachment.found_at < at - REPAIRED_SHOWN
+    db.session.execute(delete(DamagedAttachment).where(DamagedAttachment.is_mended, is_old))
     db.session.commit()
     return {digest for digest, copy in copies.items() if copy is None}
 
@@ -52,21 +52,21 @@ def _is_in_final_version(digest: str) -> bool:
     return has_row(versions)
 
 
-def mended_attachments() -> Sequence[AttachmentFault]:
+def repaired_attachments() -> Sequence[DamagedAttachment]:
     """Return the attachments that were put back lately, the latest first."""
-    mended = select(AttachmentFault).where(AttachmentFault.is_mended)
-    return db.session.scalars(mended.order_by(AttachmentFault.found_at.desc())).all()
+    repaired = select(DamagedAttachment).where(DamagedAttachment.is_mended)
+    return db.session.scalars(repaired.order_by(DamagedAttachment.found_at.desc())).all()
 
 
 def reported_losses() -> set[str]:
     """Return the digests of the attachments whose loss was reported, and which their records still lack."""
-    reported = db.session.scalars(select(AttachmentFault.digest).where(~AttachmentFault.is_mended))
+    reported = db.session.scalars(select(DamagedAttachment.digest).where(~DamagedAttachment.is_mended))
     lost = {digest for digest in reported if not is_intact(path_of(digest))}
     return lost and lost & attached_digests(db.session.connection())
 
 
 def replace_reported_losses(digests: set[str], *, at: datetime) -> None:
     """Store the present losses as reported. An attachment that was uploaded again can then raise a new alarm."""
-    db.session.execute(delete(AttachmentFault).where(~AttachmentFault.is_mended))
+    db.session.execute(delete(DamagedAttachment).where(~DamagedAttachment.is_mended))
     for digest in digests:
-        db.session.merge(AttachmentFault(digest=digest, is_mended=False, found_at=at))
+        db.session.merge(DamagedAttachment(digest=digest, is_mended=False, found_at=at))

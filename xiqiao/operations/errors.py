@@ -1,4 +1,4 @@
-"""Faults of backups and restores, such as a full disk, as sentences for the administrator."""
+"""Errors of backups and restores, such as a full disk, as sentences for the administrator."""
 
 import shutil
 import subprocess
@@ -15,18 +15,18 @@ MEGABYTE = 1 << 20
 #: Bytes that must stay free during a copy, so that people can still save.
 RESERVE = 16 * MEGABYTE
 #: Errors of the system and the database that copying may raise.
-FAULTS = (OSError, subprocess.SubprocessError, DBAPIError, Busy)
+ERRORS = (OSError, subprocess.SubprocessError, DBAPIError, Busy)
 
 
-class BackupFault(Exception):
+class BackupError(Exception):
     """A backup cannot be made or used. The message is a Chinese sentence for the administrator."""
 
 
 def refuse_without_room(folder: Path, octets: int, purpose: str, advice: str = "") -> None:
-    """Raise BackupFault if the disk of this folder lacks the room."""
+    """Raise BackupError if the disk of this folder lacks the room."""
     free = shutil.disk_usage(folder).free
     if octets + RESERVE > free:
-        raise BackupFault(
+        raise BackupError(
             f"磁盘空间不够：{purpose}需要 {(octets + RESERVE) / MEGABYTE:.0f} MB，"
             f"{folder} 所在的磁盘只剩 {free / MEGABYTE:.0f} MB。"
             f"备份请留着；请换一块大的盘，或者移走与本系统无关的文件。{advice}"
@@ -48,9 +48,9 @@ def cause_of(error: Exception) -> str:
 
 
 @contextmanager
-def as_backup_fault(work: str) -> Iterator[None]:
-    """Turn errors of the system and the database into a BackupFault, which says that this work was not finished."""
+def as_backup_error(work: str) -> Iterator[None]:
+    """Turn errors of the system and the database into a BackupError, which says that this work was not finished."""
     try:
         yield
-    except FAULTS as error:
-        raise BackupFault(f"{work}没有完成：{cause_of(error)}。") from error
+    except ERRORS as error:
+        raise BackupError(f"{work}没有完成：{cause_of(error)}。") from error
