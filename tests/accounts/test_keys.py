@@ -102,7 +102,7 @@ def enable(login):
     enable_account(account(login), "调回", drawn_from=account(login).version, by=account("axi"))
 
 
-def take_loan_back():
+def withdraw_loan():
     [loan] = grants_lent_by(account(CLERK).id)
     loan.end("收回", by=account(CLERK), at=now())
 
@@ -132,7 +132,7 @@ EVENTS = {
         "clerk.session clerk.slip her.loan",
     ),
     "clerk's grant ended": (stored(lambda: end_role(CLERK)), HER_ROLE),
-    "loan taken back": (stored(take_loan_back), "her.loan"),
+    "loan withdrawn": (stored(withdraw_loan), "her.loan"),
     "交接": (stored(lambda: handed_over(CLERK, "hebo")), HER_ROLE),
     "transfer in town": (stored(lambda: transfer(member("冯月好"), "东二")), "replies.for.others"),
     "transfer out": (stored(lambda: transfer(member("冯月好"), None, destination="外镇")), f"{HER_ACCOUNT} {CARD}"),

@@ -11,7 +11,7 @@ from tests.appraisal.rounds.helpers import JUDGES, LINES, indicator, judge_of, l
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.panel.actions import dismiss_judge, reinstate_judge
 from xiqiao.appraisal.panel.models import RecusalKind, RecusalState
-from xiqiao.appraisal.panel.recusals import note_absence, settle_recusal, take_back_absence
+from xiqiao.appraisal.panel.recusals import note_absence, settle_recusal, undo_absence
 from xiqiao.appraisal.queries import absences_of, recusals_of
 from xiqiao.appraisal.results.progress import incomplete_sheets, progress_of
 from xiqiao.appraisal.rounds.actions import advance
@@ -19,7 +19,7 @@ from xiqiao.appraisal.shared_marks.actions import collect_mark, correct_mark
 from xiqiao.appraisal.sheets.inapplicable import apply_indicator_again, declare_inapplicable
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, enter_mark
 from xiqiao.appraisal.sheets.queries import effective_sheet, inapplicable_ids, shared_marks
-from xiqiao.appraisal.sheets.submissions import missing_on, reopen_sheet, submit_sheet, take_back
+from xiqiao.appraisal.sheets.submissions import missing_on, reopen_sheet, submit_sheet, withdraw_sheet
 from xiqiao.appraisal.stations.actions import move_station
 
 
@@ -56,9 +56,9 @@ def hand_in(history, n):
     complete(history, begin_sheet(station, judge, at=history.at))
 
 
-def take_it_back(history, n):
+def withdraw_it(history, n):
     if sheet := own_sheet(history, n):
-        take_back(sheet, **history.office)
+        withdraw_sheet(sheet, **history.office)
 
 
 def give_back(history, n):
@@ -105,7 +105,7 @@ def recuse(history, n):
 def be_absent(history, n):
     judge, station = judge_and_station(history, n)
     if judge.id in {absence.judge_id for absence, _, there in absences_of(history.round_) if there.id == station.id}:
-        take_back_absence(judge, station, by=history.office["by"])
+        undo_absence(judge, station, by=history.office["by"])
     else:
         note_absence(judge, station, "没有到", **history.office)
 
@@ -140,7 +140,7 @@ def by_all(act):
 
 #: While judges score.
 ACTS = (
-    hand_in, by_all(hand_in), by_all(hand_in), take_it_back, give_back, by_all(give_back), by_all(give_back),
+    hand_in, by_all(hand_in), by_all(hand_in), withdraw_it, give_back, by_all(give_back), by_all(give_back),
     histories.withdraw_a_return, histories.withdraw_a_return, collect, set_apart, set_apart, set_apart, recuse, recuse,
     by_all(recuse), be_absent, leave, close_station,
 )  # fmt: skip

@@ -18,7 +18,7 @@ from tests.support.visitor import links_on
 from xiqiao.calendar.models import Event, Reply
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.storage.undo import RememberedAct, take_back
+from xiqiao.core.storage.undo import RememberedAct, undo_remembered
 from xiqiao.matters.models import Matter
 from xiqiao.meetings.models import Meeting
 from xiqiao.resources.models import Place
@@ -116,7 +116,7 @@ def test_reply_to_an_event_that_an_act_added_blocks_its_undo(act, status, lin, i
     assert "办理以后又有变动" in page
     assert links_on(page, "/calendar/events/") == [f"/calendar/events/{event_id}"]
     with in_db:
-        assert not take_back(db.session.scalar(select(RememberedAct).order_by(RememberedAct.id.desc())))
+        assert not undo_remembered(db.session.scalar(select(RememberedAct).order_by(RememberedAct.id.desc())))
         db.session.delete(one(Reply, event_id=event_id))
     lin.post(undo, status=303)
     assert in_db(lambda: party_days("东一")) == []

@@ -25,7 +25,7 @@ from xiqiao.matters.workflow.accepting import accept
 from xiqiao.matters.workflow.actions import Edit, begin_matter, finish_step
 from xiqiao.matters.workflow.closing import drop, object_to_dropping, rate, reopen
 from xiqiao.matters.workflow.notices import post_notice
-from xiqiao.matters.workflow.undo import take_back
+from xiqiao.matters.workflow.undo import undo_step
 from xiqiao.resources.models import Place
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.models import RuleRow
@@ -184,10 +184,10 @@ def posted(matter, text="拟修文化楼", days_ago=0):
     return read_whole(matter)
 
 
-def taken_back(matter, name="", by="wen"):
-    """Take back the last step, or the one with this name."""
+def undone(matter, name="", by="wen"):
+    """Undo the last step, or the one with this name."""
     step_id = next(step.id for step in matter.steps if step.name == name) if name else None
-    take_back(matter, "日期写错了", step_id, edit=edit(matter, by))
+    undo_step(matter, "日期写错了", step_id, edit=edit(matter, by))
     return read_whole(matter)
 
 

@@ -15,8 +15,8 @@ from tests.matters.telling import (
     objected,
     rejected,
     reported,
-    taken_back,
     taken_up_again,
+    undone,
 )
 from tests.support.cast import unit
 from tests.support.days import ago, soon
@@ -79,9 +79,9 @@ def taken(days_ago=0):
 #: What happens to a streetlight, and what it counts: in time, and at all.
 WAYS = {
     "taken up soon, worded anew twice days later, answered soon": (
-        lambda: done(accepted(taken_back(accepted(taken_back(taken(4)))))), (1, 1),
+        lambda: done(accepted(undone(accepted(undone(taken(4)))))), (1, 1),
     ),
-    "late, taken back and taken up again, answered soon after": (lambda: done(accepted(taken_back(taken(20)))), (0, 1)),
+    "late, undone and taken up again, answered soon after": (lambda: done(accepted(undone(taken(20)))), (0, 1)),
     "answered late, not good, answered soon": (lambda: done(rejected(done(taken(20)))), (0, 1)),
     "answered soon, not good, answered soon": (lambda: done(rejected(answered())), (1, 1)),
     "answered soon, not good, given up": (lambda: dropped(rejected(answered())), (0, 0)),

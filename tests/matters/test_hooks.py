@@ -35,7 +35,7 @@ def test_unit_merger_moves_only_open_matters_to_the_successor():
     assert paused.unit == paused.holder == paused.responsible == new
 
 
-def test_town_takes_back_a_direct_report_if_its_village_merges_with_the_handling_unit():
+def test_town_undoes_a_direct_report_if_its_village_merges_with_the_handling_unit():
     """The neighbours had it to do, and are one with the village now: open or done, it is the town's again."""
     village, neighbours = unit("樵泰社区"), unit("山根社区")
     past = {"at": "樵泰社区", "is_direct": True}

@@ -5,7 +5,7 @@ import re
 from tests.calendar.helpers import published
 from tests.imports.staged import staged_rows, taken_in
 from tests.members.people import appoint, enrol, take_part, transfer
-from tests.members.register.helpers import take_back
+from tests.members.register.helpers import undo_fact
 from tests.members.stays import ESTATE, outsider, staff, stop
 from tests.organisation.helpers import group_of
 from tests.support.cast import member, person, unit
@@ -44,7 +44,7 @@ def test_filter_and_search_tell_an_outsider_from_a_leaver_and_a_mistake(app, vis
     with in_db:
         stopped, leaver, mistake = stop(outsider("莫不来")), enrol("莫转出"), outsider("莫登错")
         transfer(leaver, None, days=1, destination="外市")
-        take_back(mistake, FactKind.PARTICIPATION)
+        undo_fact(mistake, FactKind.PARTICIPATION)
         outsider("莫还在")
         pages = {"stopped": [f"/members/{stopped.id}"], "moved_out": [f"/members/{leaver.id}"]}
     zhou = visitor("zhou")

@@ -8,7 +8,7 @@ import pytest
 from openpyxl import load_workbook
 
 from tests.members.people import enrol, enter, transfer
-from tests.members.register.helpers import correct, take_back
+from tests.members.register.helpers import correct, undo_fact
 from tests.members.stays import ESTATE, LAST_DAY, outsider, staff, stop
 from tests.organisation.helpers import branch
 from tests.support.cast import account, member, person, unit
@@ -131,7 +131,7 @@ def test_page_stays_with_the_last_of_several_branches_of_one_kind(context):
     enter(visiting, FactKind.PARTICIPATION, "2021-01-01", "2021-02-01", market)
     correct(visiting, FactKind.PARTICIPATION, 0, until=LAST_DAY)
     mistaken = with_stays((NEVER, NOW, NOW))
-    take_back(mistaken, FactKind.HOSTED)
+    undo_fact(mistaken, FactKind.HOSTED)
     assert [holder.branch_id for holder in (mover, visiting, mistaken)] == [market.id, *[unit(ESTATE).id] * 2]
 
 

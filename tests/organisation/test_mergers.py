@@ -1,4 +1,4 @@
-"""The end of a unit: dissolved when nobody is left, or merged into another of its form; and taken back."""
+"""The end of a unit: dissolved when nobody is left, or merged into another of its form; and undone."""
 
 from datetime import date, timedelta
 

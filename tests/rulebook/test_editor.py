@@ -73,7 +73,7 @@ def test_stale_choice_keeps_its_tick_and_can_be_saved_again(lin, in_db):
     assert in_db(lambda: in_force(LECTURE_APART)) is False
 
 
-def test_reverting_a_backdated_change_takes_it_back_from_its_first_day(lin, in_db):
+def test_reverting_a_backdated_change_undoes_it_from_its_first_day(lin, in_db):
     in_db(lambda: set_rule(FINAL_WITHIN, 10, ago(300)))
     preview = preview_of(lin, FINAL_WITHIN, query="?line=1")
     assert "今天以前" in preview

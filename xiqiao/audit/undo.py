@@ -12,7 +12,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import Reference, db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import offer_undo
-from xiqiao.core.storage.undo import RememberedAct, remembered, take_back
+from xiqiao.core.storage.undo import RememberedAct, remembered, undo_remembered
 
 T = TypeVar("T")
 #: Time in which people can undo an act of their own.
@@ -79,7 +79,7 @@ def undo_own_act(act: RememberedAct, *, by: Person) -> str:
     subject = _subject_of(act)
 
     def restore() -> None:
-        if not take_back(act):
+        if not undo_remembered(act):
             raise RuleBroken("办理以后又有变动，不能撤回。请先撤回后来办的，或者直接改过来。")
         audit_log("act.taken_back", by=by, about=subject, what=description)
 

@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-#: Time within which a 交接 can be taken back, and for which the successor's dashboard shows it.
+#: Time within which a 交接 can be undone, and for which the successor's dashboard shows it.
 WITHDRAWN_WITHIN = timedelta(days=7)
 #: Days ahead for which 全镇概览 shows deadlines.
 TOWN_AHEAD = timedelta(days=7)

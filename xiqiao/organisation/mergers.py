@@ -10,7 +10,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken, refuse
-from xiqiao.core.storage.undo import RETENTION, RememberedAct, remembered, remembered_act, take_back
+from xiqiao.core.storage.undo import RETENTION, RememberedAct, remembered, remembered_act, undo_remembered
 from xiqiao.organisation.actions import is_taken, refuse_ended, set_parent
 from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Ending, Unit, UnitForm, UnitKind, UnitState
 from xiqiao.organisation.queries import children, state_on, states_of
@@ -130,7 +130,7 @@ def _act_key(unit: Unit) -> str:
 
 
 def end_unit_with_undo(unit: Unit, successor: Unit | None, *, on: date, basis: str, by: Person, at: datetime) -> None:
-    """End a unit so that `undo_ending` can take it back."""
+    """End a unit so that `undo_ending` can undo it."""
     with remembered(_act_key(unit), at), watching_merger(unit, successor, by):
         end_unit(unit, successor, on=on, basis=basis, by=by)
         follow_tree(by)
@@ -149,7 +149,7 @@ def undo_ending(unit: Unit, *, by: Person, at: datetime) -> None:
         raise RuleBroken("三十天以内办理的撤销、合并才能撤回。")
     successor = db.session.get(Unit, unit.successor_id) if unit.successor_id else None
     with watching_merger(unit, successor, by, is_undo=True):
-        if not take_back(act):
+        if not undo_remembered(act):
             advice = "办过事项的，撤回那一步再试；党员有变动的，请另设单位，再转接。"
             raise RuleBroken(f"办理以后又有变动，不能撤回。{advice}")
         follow_tree(by)

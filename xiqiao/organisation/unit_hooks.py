@@ -49,7 +49,7 @@ class UnitHooks:
         return []
 
     def release(self, units: Sequence[Unit], by: Person) -> None:
-        """Delete the rows that `follow_tree` gave to these units, whose import is taken back."""
+        """Delete the rows that `follow_tree` gave to these units, whose import is undone."""
 
 
 #: Hooks by class name, so that a second application in one process replaces them.

@@ -205,7 +205,7 @@ class TestHandingIn:
         path = "/sheets/day/1/withdrawal"
         judge.post(path, token="0", status=422)
         assert judge.post(path, token=token(judge)).status == 200
-        assert judge.post(path, token=token(judge)).status == 200, "a second tap finds it taken back"
+        assert judge.post(path, token=token(judge)).status == 200, "a second tap finds it withdrawn"
         assert told(judge.open("/sheets/day"), 1)["token"] != token(judge)
         assert "refusal" in send_sheet(judge).response.json
 

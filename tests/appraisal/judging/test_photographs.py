@@ -25,7 +25,7 @@ from xiqiao.appraisal.judging.photographs import add_photograph, remove_photogra
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.marks import begin_sheet
 from xiqiao.appraisal.sheets.queries import photographs_at, photographs_on
-from xiqiao.appraisal.sheets.submissions import reopen_sheet, take_back
+from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_sheet
 from xiqiao.core.clock import now
 from xiqiao.files.uploads import inspect
 
@@ -89,7 +89,7 @@ class TestAPhotograph:
 
     def test_removing_a_photograph_from_a_reopened_sheet_leaves_the_original_intact(self, sheet):
         picture = added(sheet)
-        again = take_back(handed_in(), **office(A))
+        again = withdraw_sheet(handed_in(), **office(A))
         [copy] = photographs_on(again.id)[1]
         assert (copy.key, copy.file) == (KEYS[0], picture.file)
         remove_photograph(again, indicator(loaded(1), "1"), copy, by=person(A))

@@ -1,4 +1,4 @@
-"""评分 on a phone, as pages: a plain form for the whole sheet, one mark by itself, handing in, taking back."""
+"""评分 on a phone, as pages: a plain form for the whole sheet, one mark by itself, handing in, withdrawing."""
 
 import re
 
@@ -182,7 +182,7 @@ class TestHandingIn:
         locked = judge.open(path)
         assert "当天之内可以自己撤回" in locked
         assert "3 党员作用 30 30 30 资料齐全" in downloaded(judge, f"{path}/document")
-        assert "不能再改" not in locked, "until tomorrow it can be taken back"
+        assert "不能再改" not in locked, "until tomorrow it can be withdrawn"
         assert "修改评分" in locked
         assert re.search(r"我的评分 [\d.]+ 分 还剩 2 个站点 下一站：东二", locked.words)
         assert 'input type="radio"' not in locked.html

@@ -26,11 +26,11 @@ from tests.support.days import ago, soon
 from xiqiao.accounts.models import Grant
 from xiqiao.appraisal.panel import actions as panel
 from xiqiao.appraisal.panel.actions import name_chair, reinstate_judge
-from xiqiao.appraisal.panel.recusals import note_absence, take_back_absence
+from xiqiao.appraisal.panel.recusals import note_absence, undo_absence
 from xiqiao.appraisal.panel.seats import seats_of
 from xiqiao.appraisal.queries import appointable_accounts, own_judge
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.appraisal.sheets.submissions import submit_sheet, take_back
+from xiqiao.appraisal.sheets.submissions import submit_sheet, withdraw_sheet
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -66,7 +66,7 @@ class TestAppointing:
             (lambda: dismissed(round_, "judge-b"), "不能再变"),
             (lambda: name_chair(judge, by=person("lin")), "不能再变"),
             (lambda: note_absence(judge, station, "大雨", **office()), "只在评分阶段"),
-            (lambda: take_back_absence(judge, station, by=person("lin")), "不能再改"),
+            (lambda: undo_absence(judge, station, by=person("lin")), "不能再改"),
             (lambda: recused(round_, station, "judge-b"), "由组长按"),
         ):
             with refused(words):
@@ -108,10 +108,10 @@ def test_judge_cannot_be_marked_absent_after_submitting_or_withdrawing_a_sheet(c
     sheet = submitted(round_, station, "judge-b")
     judge = judge_of(round_, "judge-b")
     with refused("没有登记未到站"):
-        take_back_absence(judge, station, by=person("lin"))
+        undo_absence(judge, station, by=person("lin"))
     with refused("请组长退回以后"):
         note_absence(judge, station, "大雨", **office())
-    take_back(sheet, **office("judge-b"))
+    withdraw_sheet(sheet, **office("judge-b"))
     with refused("请组长退回以后"):
         note_absence(judge, station, "大雨", **office())
 

@@ -27,7 +27,7 @@ from xiqiao.appraisal.results.progress import grid_of, progress_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.shared_marks.actions import collect_mark
 from xiqiao.appraisal.sheets.seats import why_not_score
-from xiqiao.appraisal.sheets.submissions import reopen_sheet, take_back, withdraw_reopening
+from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening, withdraw_sheet
 
 
 @pytest.fixture
@@ -101,7 +101,7 @@ def test_missing_shared_marks_are_tracked_separately_for_stations_with_the_same_
     assert list(progress_of(round_).uncollected) == [first, loaded_station(3)]
 
 
-class TestASheetThatAJudgeTookBackAndCannotFinish:
+class TestASheetThatAJudgeWithdrewAndCannotFinish:
     """Fell ill, or left, before handing it in again."""
 
     @pytest.mark.parametrize("went", ["ill", "left"])
@@ -109,7 +109,7 @@ class TestASheetThatAJudgeTookBackAndCannotFinish:
         round_, (station,) = scoring("东一")
         judge = judge_of(round_, "judge-b")
         sheet = submitted(round_, station, "judge-b")
-        again = take_back(sheet, **office("judge-b"))
+        again = withdraw_sheet(sheet, **office("judge-b"))
         with refused("由本人再提交"):
             withdraw_reopening(again, "评委住院", **office())
         if went == "left":

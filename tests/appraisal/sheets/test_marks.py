@@ -33,9 +33,9 @@ from xiqiao.appraisal.sheets.seats import stations_to_score
 from xiqiao.appraisal.sheets.submissions import (
     reopen_sheet,
     submit_sheet,
-    take_back,
-    why_not_take_back,
+    why_not_withdraw,
     withdraw_reopening,
+    withdraw_sheet,
 )
 from xiqiao.core.clock import now
 
@@ -118,13 +118,13 @@ def test_sheet_cannot_be_submitted_for_the_first_time_after_scoring_ends(station
             submit_sheet(sheet, drawn_from=sheet.version, **office(A))
 
 
-class TestTakingBackAndReturning:
+class TestWithdrawingAndReturning:
     def test_submission_can_be_withdrawn_only_the_same_day_and_before_closing(self, station, handed_in):
         with refused("提交当天"):
-            take_back(handed_in, **office(A, now() + timedelta(days=1)))
+            withdraw_sheet(handed_in, **office(A, now() + timedelta(days=1)))
         station.round.stage = Stage.DELIBERATING
         with refused("现在不能打分"):
-            take_back(handed_in, **office(A))
+            withdraw_sheet(handed_in, **office(A))
 
     def test_only_the_effective_submitted_sheet_can_be_withdrawn_or_reopened(self, station, sheet):
         with refused("只能撤销退回以后"):
@@ -132,7 +132,7 @@ class TestTakingBackAndReturning:
         again = reopen_sheet(submitted(station.round, station, A), "评委本人撤回", **office())
         assert again.is_returned, "whatever the reason says"
         for stale in (sheet, again):
-            assert why_not_take_back(stale, now()) == "这张评分表没有提交，不用撤回。"
+            assert why_not_withdraw(stale, now()) == "这张评分表没有提交，不用撤回。"
             with refused("只能退回已经提交的"):
                 reopen_sheet(stale, "再退", **office())
         with refused("不能再改"):
@@ -148,6 +148,6 @@ class TestTakingBackAndReturning:
         """What a judge handed in before leaving counts: nobody would owe the sheet, and it would be gone."""
         dismiss_judge(judge_of(loaded(1), A), "调离", **office())
         with refused("已不在这一轮的评审组"):
-            take_back(handed_in, **office(A))
+            withdraw_sheet(handed_in, **office(A))
         with refused("退回以后没有人能改"):
             reopen_sheet(handed_in, "看错", **office())

@@ -41,7 +41,7 @@ CASES = {
     "lowered into a full level": (TWO_AND_ONE, [98, 85], {"A": 4}, {"四星有 2 个，名额是 1 个。": "A"}),
     "raised from a full level": (TWO_AND_ONE, [88, 85], {"A": 5}, {f"四星有 0 个，名额是 1 个{WAITING}": "A"}),
     "place passes down": (FLOWING, [98, 96, 85], {"A": 4}, {}),
-    "passed place is taken back": (
+    "passed place is withdrawn": (
         FLOWING,
         [88, 87, 86, 75],
         {"D": 5},

@@ -10,7 +10,7 @@ from tests.support.once import told_once
 from xiqiao.appraisal.models import ChangeKind
 from xiqiao.appraisal.rounds.actions import advance
 from xiqiao.appraisal.sign_offs.actions import confirm_sign_off, last_sign_off, step_to_sign
-from xiqiao.appraisal.sign_offs.signed_lists import sign_list, take_back_signing
+from xiqiao.appraisal.sign_offs.signed_lists import sign_list, undo_signing
 from xiqiao.appraisal.stars.actions import change_star, confirm_change
 from xiqiao.appraisal.stars.queries import star_records
 from xiqiao.core.clock import local_day, now, today
@@ -108,5 +108,5 @@ EVENTS = {
     "撤销": lambda: register(ChangeKind.WITHDRAWAL),
     "停用": _close_station,
     "合并": lambda: end_unit_with_undo(unit("东一"), unit("东二"), on=today(), basis="批复", **office()),
-    "撤回": lambda: take_back_signing(loaded(2), drawn_from=loaded(2).version, by=person("lin")),
+    "撤回": lambda: undo_signing(loaded(2), drawn_from=loaded(2).version, by=person("lin")),
 }

@@ -37,7 +37,7 @@ SIGNING = "/rounds/2/signing"
 CONFIRMATION = "/rounds/2/sign-off/confirmation"
 DECIDE = f"/rounds/2/review/stars/{STATION}"
 #: Star of 东一 on the final list. With ! the signers were warned; with x the round was stopped until its list followed.
-#: A cell with - cannot occur, since only a signed list that has no 公示 yet can be taken back.
+#: A cell with - cannot occur, since only a signed list that has no 公示 yet can be withdrawn.
 OUTCOMES = """
                                         降级 未确认 摘牌 更正 降级,撤销 停用 合并 撤回 降级,撤回 未确认,撤回
     short                               5!   5!     5!   5!   5         5    5    -    -         -

@@ -1,4 +1,4 @@
-"""Stars of years past from a workbook: previewed, entered or corrected, taken back, and shown by year."""
+"""Stars of years past from a workbook: previewed, entered or corrected, withdrawn, and shown by year."""
 
 import re
 from datetime import date

@@ -245,7 +245,7 @@ def test_who_may_answer_for_others(scene, case):
 
 
 @on_the_public_server
-def test_entry_cannot_be_taken_back_once_the_event_has_begun(scene):
+def test_entry_cannot_be_withdrawn_once_the_event_has_begun(scene):
     scene.press(status=303)
     before = scene.stored()
     with time_machine.travel(scene.event.starts_at):
@@ -262,7 +262,7 @@ def test_refusal_names_who_has_answered_and_keeps_the_other_ticks(scene):
 
 
 @pytest.mark.both_engines
-def test_clerk_corrects_and_takes_back_her_entry_and_list_log_and_record_follow(scene):
+def test_clerk_corrects_and_withdraws_her_entry_and_list_log_and_record_follow(scene):
     key, feng = scene.chosen[0], scene.visitor("feng")
     scene.press("attend", 303)
     scene.press("excused", 303)
@@ -324,7 +324,7 @@ def test_papers_about_public_access_name_the_list_and_the_right_by_the_rules_in_
             assert [text in paper for text in ("姓名名单", "回复参加或请假")] == expected, path
 
 
-def test_obsolete_reply_is_not_shown_and_survives_taking_back(scene):
+def test_obsolete_reply_is_not_shown_and_survives_withdrawing(scene):
     member_who_answered_other_hours_of_the_day(scene)
     db.session.commit()
     before, page = scene.stored(), scene.notice()

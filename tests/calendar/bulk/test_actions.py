@@ -1,4 +1,4 @@
-"""An act on many events: which it takes in, how it is done in portions, and how it is taken back."""
+"""An act on many events: which it takes in, how it is done in portions, and how it is undone."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""An event on which other rows depend is neither taken back nor deleted."""
+"""An event on which other rows depend is neither withdrawn nor deleted."""
 
 import pytest
 
@@ -31,7 +31,7 @@ def add_visit(event):
 
 
 def make_draft(event):
-    """Take the publication back unchecked, as stored data may have it."""
+    """Withdraw the publication unchecked, as stored data may have it."""
     event.state = EventState.DRAFT
     event.published_at = None
 

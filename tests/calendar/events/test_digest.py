@@ -15,7 +15,7 @@ from tests.support.days import soon
 from tests.support.helpers import cases
 from xiqiao.calendar.days.texts import event_time_text, short_day
 from xiqiao.calendar.events import digest
-from xiqiao.calendar.events.actions import take_back_event
+from xiqiao.calendar.events.actions import withdraw_event
 from xiqiao.calendar.events.announced_changes import last_correction
 from xiqiao.calendar.events.digest import AT_ONCE, DIGEST, digest_text, ensure_digest
 from xiqiao.calendar.models import Audience, NoticeKind
@@ -166,7 +166,7 @@ def test_channels_are_notified_at_once_if_an_event_is_moved_from_or_to_today(gro
     put_off(event, soon(moved_to), at=clock())
     send_all()
     assert len(group.sent) == is_told
-    take_back_event(event, by=None, at=now())
+    withdraw_event(event, by=None, at=now())
     publish_event(event)
     call_off(event, clock())
     send_all()

@@ -29,7 +29,7 @@ from xiqiao.calendar.bulk.queries import ActCounts, counts_of
 from xiqiao.calendar.bulk.texts import message
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.days.texts import event_time_text, short_day
-from xiqiao.calendar.events.actions import take_back_event
+from xiqiao.calendar.events.actions import withdraw_event
 from xiqiao.calendar.events.series import preview_of, refusing_events
 from xiqiao.calendar.events.texts import audience_text, texts_of
 from xiqiao.calendar.models import Audience
@@ -45,7 +45,7 @@ from xiqiao.jobs.worker import run_next_job
 NOVEMBER = date(2026, 11, 1)
 TWELFTH = RepeatRule(Repeat.MONTHLY_DAY, day=12)
 BOTH = {"unit": "樵东村", "units": ["东一", "东二"]}
-#: Too late to take back what was published at half past two.
+#: Too late to withdraw what was published at half past two.
 LATE = at(AUGUST, "16:00")
 
 
@@ -221,7 +221,7 @@ def test_ending_a_series_cancels_later_published_events_and_keeps_earlier_ones(r
     """The Monday is that of Saturday the fifth."""
     series, monday = repeat("樵东村", units=["东一"], until=None), date(2026, 12, 7)
     act = end(series, monday)
-    assert act.unit == series.unit, "the branch cannot take it back"
+    assert act.unit == series.unit, "the branch cannot withdraw it"
     assert dates_of(series).startswith("09-07已发布 10-08已发布 11-05已发布 12-07已取消 01-05已取消")
     assert (series.until, act.title) == (monday - ONE_DAY, f"停办，{short_day(monday)}起结束“每月主题党日”，9 次")
     assert (
@@ -281,7 +281,7 @@ def test_ending_a_newly_published_series_deletes_the_events_that_have_no_replies
     series, moment = repeat(wants_reply=True), at(AUGUST, "14:50")
     events = events_of(series)
     answer(events[-1], "罗耀祥", at=moment)
-    take_back_event(events[1], by=None, at=moment)
+    withdraw_event(events[1], by=None, at=moment)
     before = list(map(texts_of, events)), dates_of(series)
     act = end(series, SEPTEMBER, at=moment)
     assert dates_of(series) == "12-07已取消", "answered"

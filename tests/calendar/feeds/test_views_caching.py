@@ -9,7 +9,7 @@ from tests.calendar.loopback import SyncClient, served
 from tests.support.actions import cancel_event, plan_event
 from tests.support.cast import one
 from tests.support.days import soon
-from xiqiao.calendar.events.actions import take_back_event
+from xiqiao.calendar.events.actions import withdraw_event
 from xiqiao.calendar.feeds import views as feed_views
 from xiqiao.calendar.feeds.actions import DAYS_BACK, events_in
 from xiqiao.calendar.feeds.models import Feed, FeedKind
@@ -68,7 +68,7 @@ def test_sync_client_transfers_only_changed_and_deleted_events(url, tmp_path, ke
     assert len(program.sync()) == count
     assert program.sync() == []
     cancel_event(loaded(kept), "台风")
-    take_back_event(loaded(gone.id), by=None, at=now())
+    withdraw_event(loaded(gone.id), by=None, at=now())
     db.session.commit()
     did = sorted(line.split()[0] for line in program.sync())
     assert did == ["Copying", "Deleting", "Deleting"], "it replaces, telling by content"

@@ -1,4 +1,4 @@
-"""A 接龙 that is pasted from the group: what is proposed, entered, and taken back."""
+"""A 接龙 that is pasted from the group: what is proposed, entered, and withdrawn."""
 
 import re
 from datetime import date

@@ -251,7 +251,7 @@ def test_recorder_can_enter_and_undo_arrivals_including_scanned_ones(visitor):
     ]
 
 
-def take_back(clerk, path):
+def withdraw(clerk, path):
     clerk.fill_in(re.findall(r"/undo/\d+", clerk.open(path).html)[-1])
 
 
@@ -261,7 +261,7 @@ def test_bulk_replies_keep_existing_reasons_and_can_be_undone(visitor):
     path, before = path_of(event, "replies"), replies(event)
     feng.fill_in(path, chosen=ticks("何炳坤", "潘秀珍"), act="attend")
     assert set(replies(event).values()) == {(Answer.ATTEND, "")}
-    take_back(feng, path)
+    withdraw(feng, path)
     assert replies(event) == before
     feng.fill_in(path, chosen=ticks("何炳坤", "潘秀珍"), act="excused")
     assert replies(event) == before | {member("潘秀珍").id: (Answer.EXCUSED, "")}
@@ -277,7 +277,7 @@ def test_stale_arrival_form_does_not_overwrite_a_newer_leave(visitor):
     assert ("何炳坤刚请了假" in feng.open(path), came(event)) == (True, {"潘秀珍"})
     feng.fill_in(path, chosen=ticks("何炳坤", "罗耀祥"), act="arrive")
     assert came(event) == {"潘秀珍", "何炳坤", "罗耀祥"}
-    take_back(feng, path)
+    withdraw(feng, path)
     assert came(event) == {"潘秀珍"}
     assert "请选择请假人。" in feng.fill_in(path, leave, status=422)
     feng.fill_in(path, leave, status=422, member_id=member("谭永福").id)

@@ -1,4 +1,4 @@
-"""An act is taken back as a whole, or not at all."""
+"""An act is undone as a whole, or not at all."""
 
 import pytest
 from sqlalchemy import delete, insert, select
@@ -13,7 +13,7 @@ from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now
 from xiqiao.core.dates import ONE_DAY, PartialDate
 from xiqiao.core.db import db
-from xiqiao.core.storage.undo import RETENTION, RememberedAct, guard_undo, remembered, remembered_act, take_back
+from xiqiao.core.storage.undo import RETENTION, RememberedAct, guard_undo, remembered, remembered_act, undo_remembered
 from xiqiao.home.suggestions.models import Suggestion
 
 LONG_AGO = now() - 2 * RETENTION
@@ -36,10 +36,10 @@ def test_undo_restores_rows_unless_a_later_change_conflicts(context):
             happens()
             db.session.flush()
             later_rows = stored_rows()
-            assert (take_back(act), stored_rows()) == (False, later_rows)
+            assert (undo_remembered(act), stored_rows()) == (False, later_rows)
             attempt.rollback()
     version = member("何炳坤").version
-    assert (take_back(act), stored_rows()) == (True, old_rows)
+    assert (undo_remembered(act), stored_rows()) == (True, old_rows)
     assert member("何炳坤").version == version + 1
 
 
@@ -53,10 +53,10 @@ def test_undo_of_a_row_changed_twice_restores_its_first_values(context):
         branch("西二").brand = "红棉"
     act = remembered_act("act", LONG_AGO)
     feng.birth_month = "1990-01"
-    assert not take_back(act)
+    assert not undo_remembered(act)
     feng.birth_month = "1980-01"
     feng.bump_version()
-    assert (take_back(act), stored_rows(), remembered_act("act", LONG_AGO)) == (True, old_rows, None)
+    assert (undo_remembered(act), stored_rows(), remembered_act("act", LONG_AGO)) == (True, old_rows, None)
 
 
 def test_latest_undo_record_is_found_and_expired_records_are_deleted(context):
@@ -77,7 +77,7 @@ def test_undo_is_refused_only_if_it_would_make_the_data_inconsistent(context, mo
     for name, is_undone in (("冯月好", False), ("温家兴", True)):
         monkeypatch.setattr("xiqiao.core.storage.undo._guards", {})
         guard_undo(Account, select(Account.id).filter_by(name=name))
-        assert take_back(act) is is_undone
+        assert undo_remembered(act) is is_undone
 
 
 @pytest.mark.both_engines
@@ -92,9 +92,9 @@ def test_undo_may_restore_an_old_inconsistency_but_not_cause_a_new_one(context, 
     assert act.contradictions == [["account.named", feng.id]]
     assert db.session.scalar(select(Account.name).filter_by(id=feng.id)) == "别人"
     feng.phone = "123456"
-    assert not take_back(act)
+    assert not undo_remembered(act)
     feng.phone = ""
-    assert take_back(act)
+    assert undo_remembered(act)
 
 
 def test_scoped_undo_guard_checks_only_the_changed_rows(context, monkeypatch):
@@ -115,7 +115,7 @@ def test_undo_ignores_changes_that_were_rolled_back_to_a_savepoint(context):
             attempt.rollback()
         with db.session.begin_nested():
             account("wen").name = "三"
-    assert (take_back(act), stored_rows()) == (True, old_rows)
+    assert (undo_remembered(act), stored_rows()) == (True, old_rows)
 
 
 @pytest.mark.both_engines
@@ -125,11 +125,11 @@ def test_undo_restores_rows_that_were_deleted_by_cascade(context):
     old_rows = stored_rows()
     with remembered("act", now()) as act:
         db.session.execute(delete(Event).filter_by(id=event.id))
-    assert (take_back(act), stored_rows()) == (True, old_rows)
+    assert (undo_remembered(act), stored_rows()) == (True, old_rows)
 
 
 def test_undo_is_refused_if_a_changed_row_was_deleted_afterwards(context):
     with remembered("act", now()):
         one(Suggestion, id=1).text = "改了"
     db.session.execute(delete(Suggestion))
-    assert not take_back(remembered_act("act", LONG_AGO))
+    assert not undo_remembered(remembered_act("act", LONG_AGO))

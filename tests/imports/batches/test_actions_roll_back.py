@@ -1,4 +1,4 @@
-"""A batch is taken back whole, the later first, or not at all."""
+"""A batch is undone whole, the later first, or not at all."""
 
 import pytest
 from sqlalchemy import select

@@ -2,7 +2,7 @@
 
 import re
 
-from tests.matters.telling import begun, enter, load, step_url, taken_back
+from tests.matters.telling import begun, enter, load, step_url, undone
 from tests.support.cast import unit
 from tests.support.days import ago, soon
 from xiqiao.core.clock import today
@@ -48,7 +48,7 @@ def test_backdated_decision_starts_on_its_date_and_is_not_overdue_at_once(visito
     due = in_db(lambda: load(1).due_on)
     assert "日期早于提出日期" in enter(wen, 1, status=422, on=ago(43), **FIGURES)
     enter(wen, 1, on=ago(40), **FIGURES)
-    assert in_db(lambda: taken_back(load(1)).due_on) == due, "nor once its first step was taken back"
+    assert in_db(lambda: undone(load(1)).due_on) == due, "nor once its first step was undone"
 
 
 def test_new_decision_form_requires_a_catalogue_item_and_offers_no_other_village(visitor, in_db):

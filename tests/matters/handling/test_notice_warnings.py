@@ -1,7 +1,7 @@
 """A vote that is corrected after its notice was posted."""
 
 from tests.matters.deciding import consulted, voted
-from tests.matters.telling import done, load, posted, taken_back
+from tests.matters.telling import done, load, posted, undone
 from xiqiao.core.clock import today
 from xiqiao.matters.handling.notice_warnings import notice_warning
 from xiqiao.matters.handling.papers import notice_text
@@ -18,19 +18,19 @@ def decided():
 
 
 def corrected(matter, figures=RIGHT):
-    return voted(taken_back(matter, VOTE), figures)
+    return voted(undone(matter, VOTE), figures)
 
 
 def test_warning_lasts_until_the_notice_has_the_corrected_count(context):
     matter = decided()
     old_text = notice_text(matter)
     assert notice_warning(posted(matter, old_text)) == ""
-    assert "已经撤回" in notice_warning(taken_back(matter, VOTE))
+    assert "已经撤回" in notice_warning(undone(matter, VOTE))
     assert notice_warning(voted(matter, WRONG)) == "", "the same figures again"
     assert "赞成 98 票" in notice_warning(corrected(matter))
-    assert notice_warning(taken_back(matter, "决议公开")) == ""
+    assert notice_warning(undone(matter, "决议公开")) == ""
     assert notice_warning(posted(matter, old_text))
-    assert notice_warning(posted(taken_back(matter, "决议公开"), "九十八人同意")) == ""
+    assert notice_warning(posted(undone(matter, "决议公开"), "九十八人同意")) == ""
 
 
 def test_pages_warn_of_a_notice_in_any_wording_and_keep_its_text(visitor, in_db):

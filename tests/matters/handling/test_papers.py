@@ -1,7 +1,7 @@
 """Failed votes and phone numbers on the 登记表."""
 
 from tests.matters.deciding import ALL_FOR, consulted, reviewed, voted
-from tests.matters.telling import done, edit, posted, taken_back, taken_up_again
+from tests.matters.telling import done, edit, posted, taken_up_again, undone
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import day
 from xiqiao.core.papers.blocks import text_of
@@ -37,8 +37,8 @@ def test_failed_votes_stay_on_their_sheet_after_a_later_vote_passed(context):
     assert failures_by_sheet(voted(matter)) == {4: failures[4]}
 
 
-def test_failed_vote_that_was_taken_back_is_left_out(context):
-    assert failures_by_sheet(taken_back(voted(reviewed()[0], REJECTED))) == {}
+def test_failed_vote_that_was_undone_is_left_out(context):
+    assert failures_by_sheet(undone(voted(reviewed()[0], REJECTED))) == {}
 
 
 def test_failed_vote_of_an_earlier_round_is_left_out(context):

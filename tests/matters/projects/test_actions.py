@@ -19,8 +19,8 @@ from tests.matters.telling import (
     refusal,
     reported,
     snapshot_today,
-    taken_back,
     taken_up_again,
+    undone,
 )
 from tests.support.cast import unit
 from tests.support.days import ago, soon
@@ -81,11 +81,11 @@ def test_finishing_a_later_milestone_does_not_skip_earlier_ones():
 def test_undone_milestone_is_open_again():
     project = planned()
     finish_step(project, steps_to_do(project.steps)[1], edit=edit(project))
-    project = taken_back(load(project.id))
+    project = undone(load(project.id))
     there = snapshot_today(project)
     assert [(step.since, step.until) for step in there.open_milestones] == [(today(), soon(30)), (today(), soon(90))]
     assert (project.stage, project.holder.short_name) == ("完成设计", "樵东村")
-    taken_back(project, by="lin")
+    undone(project, by="lin")
     assert (project.stage, project.responsible, [step for step in project.steps if step.until]) == ("定责", None, [])
 
 

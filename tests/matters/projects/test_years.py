@@ -8,7 +8,7 @@ import time_machine
 from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 
-from tests.matters.telling import chosen, done, edit, plan, read_whole, taken_back
+from tests.matters.telling import chosen, done, edit, plan, read_whole, undone
 from tests.support import cast
 from xiqiao.core.clock import at_hour, today
 from xiqiao.core.db import db
@@ -84,7 +84,7 @@ def test_project_evaluated_in_january_counts_only_in_the_year_of_its_completion(
 def test_reopened_project_is_on_the_list_of_the_new_year(completed):
     reopen(evaluate(completed, "建成"), "漏水", edit(completed, "lin"))
     assert listed(2027) == summary(projects_on(cast.person("lin"), today())[0]) == ["推进中 建成 满意"]
-    taken_back(read_whole(completed), by="lin")
+    undone(read_whole(completed), by="lin")
     assert listed(2027) == []
     reopen(completed, "漏水", edit(completed, "lin"))
     plan(read_whole(completed), [], starts_on=PLANNED_ON)

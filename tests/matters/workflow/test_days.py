@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from tests.matters.deciding import consulted, record_begun
-from tests.matters.telling import accepted, dropped, edit, funded, load, posted, refusal, reported, taken_back
+from tests.matters.telling import accepted, dropped, edit, funded, load, posted, refusal, reported, undone
 from tests.support.cast import unit
 from tests.support.days import ago
 from xiqiao.calendar.days.holidays import known_days
@@ -47,7 +47,7 @@ def test_optional_steps_do_not_move_the_deadline_of_the_answer():
     due = matter.due_on
     finish_step(matter, steps_now(matter.steps)[1], "去看过。", edit=edit(matter))
     assert matter.due_on == due
-    matter = taken_back(matter, "办理")
+    matter = undone(matter, "办理")
     assert matter.due_on == due
     hand_over(matter, steps_now(matter.steps)[0], unit("东一"), "", edit(matter))
     send_back(matter, "归村里管", edit(matter, "feng"))

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from tests.matters.deciding import ALL_FOR, meeting_held
-from tests.matters.telling import begun, edit, load, posted, step_url, taken_back
+from tests.matters.telling import begun, edit, load, posted, step_url, undone
 from tests.meetings.helpers import loaded
 from tests.support.actions import confirm
 from tests.support.cast import one
@@ -64,7 +64,7 @@ def test_later_papers_follow_a_corrected_amendment(context):
     matter = decided(begun(), "", "25万", "同意", "")
     both = [CUT, "党员大会审议：同意"]
     assert (sheets(matter), notice(matter)) == ([[], ["25万"], both, both], both)
-    taken_back(matter, "两委商议")
+    undone(matter, "两委商议")
     assert sheets(load(matter.id)) == [[], [], ["同意"], both[1:]]
     assert notice(decided(load(matter.id), "28万")) == ["两委商议：28万", both[1]]
 
@@ -76,7 +76,7 @@ def test_no_step_proposes_the_text_of_another(visitor, in_db):
     assert proposal(wen, in_db, key) == ""
     for name, text in (("两委商议", "25万"), ("党组织提议", "")):
         with in_db:
-            taken_back(load(key), name)
+            undone(load(key), name)
         assert proposal(wen, in_db, key) == text
 
 
@@ -106,7 +106,7 @@ def test_resolution_is_proposed_and_its_correction_warns_until_the_step_is_enter
         confirm(loaded(record))
     for page in (path, f"{path}/form"):
         assert "决议在取用以后改过" in wen.open(page)
-    in_db(lambda: taken_back(load(key), "党员大会审议"))
+    in_db(lambda: undone(load(key), "党员大会审议"))
     wen.fill_in(path, step_url(in_db, key))
     assert in_db(lambda: (notice(load(key)), notice_warning(load(key)))) == ([CUT, "党员大会审议：22万"], "")
 
@@ -116,19 +116,19 @@ def test_resolution_that_the_clerk_removed_stays_out(visitor, in_db):
     wen.fill_in(f"/matters/{key}", step_url(in_db, key), text="")
     with in_db:
         assert (notice(load(key)), notice_warning(load(key))) == ([CUT], "")
-        taken_back(load(key))
+        undone(load(key))
     assert proposal(wen, in_db, key) == ""
 
 
 @pytest.mark.parametrize(
     ("text", "is_corrected", "is_kept"), [("定为25万", False, True), ("定为25万", True, False), ("40万", False, False)]
 )
-def test_notice_that_was_taken_back_is_proposed_again_unless_outdated(visitor, in_db, text, is_corrected, is_kept):
+def test_notice_that_was_undone_is_proposed_again_unless_outdated(visitor, in_db, text, is_corrected, is_kept):
     with in_db:
         key = posted(decided(begun(), "", "25万", "", ""), text).id
         if is_corrected:
-            decided(taken_back(load(key), "两委商议"), "")
-        new_text = notice_text(taken_back(load(key), "决议公开"))
+            decided(undone(load(key), "两委商议"), "")
+        new_text = notice_text(undone(load(key), "决议公开"))
     assert proposal(visitor("wen"), in_db, key) == (text if is_kept else new_text)
 
 
@@ -186,11 +186,11 @@ def test_notice_and_sheets_warn_of_a_plan_from_the_time_of_a_reopened_record(vis
 
 
 @pytest.mark.parametrize("correction", ["32万", "2.5万", "5万", ""])
-def test_notice_with_an_amendment_that_was_taken_back_is_questioned(visitor, in_db, correction):
+def test_notice_with_an_amendment_that_was_undone_is_questioned(visitor, in_db, correction):
     key, wen = in_db(lambda: decided(begun(), "", "25万", "", "").id), visitor("wen")
     path, action = f"/matters/{key}", step_url(in_db, key)
     draft = wen.open(path).form(action)["fields"]
-    in_db(lambda: taken_back(load(key), "两委商议"))
+    in_db(lambda: undone(load(key), "两委商议"))
     assert wen.open(path).form(step_url(in_db, key))["fields"]["draft_key"] != draft["draft_key"]
     assert "“两委商议”还没有登记" in wen.open(f"{path}/form")
     in_db(lambda: decided(load(key), correction))

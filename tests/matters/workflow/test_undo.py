@@ -1,4 +1,4 @@
-"""撤回: what can be taken back by whom, how the matter waits then, and that nothing of what was written is lost."""
+"""撤回: what can be undone by whom, how the matter waits then, and that nothing of what was written is lost."""
 
 import pytest
 from flask import current_app
@@ -22,8 +22,8 @@ from tests.matters.telling import (
     refusal,
     rejected,
     reported,
-    taken_back,
     taken_up_again,
+    undone,
 )
 from tests.support.cast import account, person, unit
 from tests.support.days import ago
@@ -40,7 +40,7 @@ from xiqiao.matters.workflow.closing import rate
 from xiqiao.matters.workflow.days import proposed_day
 from xiqiao.matters.workflow.rewriting import rewritable_steps, rewrite
 from xiqiao.matters.workflow.side_actions import add_note, extend, skip_step
-from xiqiao.matters.workflow.undo import steps_to_take_back
+from xiqiao.matters.workflow.undo import steps_to_undo
 from xiqiao.matters.workflow.votes import recorded_votes
 from xiqiao.meetings.votes.voting import Figures
 
@@ -48,7 +48,7 @@ pytestmark = pytest.mark.usefixtures("context")
 
 
 def offered(matter, by="wen"):
-    return [step.name for step in steps_to_take_back(matter, person(by))]
+    return [step.name for step in steps_to_undo(matter, person(by))]
 
 
 def defaults(matter):
@@ -59,7 +59,7 @@ def defaults(matter):
 def test_vote_reentered_after_an_undo_must_be_dated_between_the_adjacent_steps():
     matter = finished()
     assert offered(matter)[-2:] == ["两委商议", "党组织提议"]
-    matter = taken_back(matter, "两委商议")
+    matter = undone(matter, "两委商议")
     assert (matter.state, matter.stage, matter.ended_on) == (MatterState.OPEN, "两委商议", None)
     proposed = [defaults(matter)[name] for name in ("on", "text", "entitled", "present", "in_favour")]
     assert proposed == [ago(2), "同意。", 9, 8, None], "votes are counted anew"
@@ -87,7 +87,7 @@ def test_voter_count_defaults_to_the_units_last_vote_of_the_same_kind():
 
 
 def test_undoing_a_posted_notice_clears_it_and_keeps_its_text_as_a_default():
-    matter = taken_back(posted(funded(days_ago=1), days_ago=1))
+    matter = undone(posted(funded(days_ago=1), days_ago=1))
     notice = next_step(matter.steps)
     assert (notice.name, notice.since, notice.until, notice.text) == ("公示", None, None, "")
     (wrong,) = [step for step in matter.steps if step.name == "公示（已撤回）"]
@@ -101,8 +101,8 @@ def test_step_can_be_undone_only_by_its_unit_or_the_office():
     due = matter.due_on
     add_note(done(matter, by="feng"), "打过电话。", edit(matter))
     assert [offered(matter, login) for login in ("feng", "lin", "wen", "jie")] == [["答复"], ["答复"], [], []]
-    assert "只能撤回自己刚办的一步" in refusal(taken_back, matter)
-    matter = taken_back(matter, by="feng")
+    assert "只能撤回自己刚办的一步" in refusal(undone, matter)
+    matter = undone(matter, by="feng")
     assert (matter.stage, matter.holder, matter.due_on, offered(matter, "feng")) == ("答复", unit("东一"), due, [])
     assert offered(voted(begun()), "liang") == ["党组织提议"]
 
@@ -110,9 +110,9 @@ def test_step_can_be_undone_only_by_its_unit_or_the_office():
 def test_steps_of_a_report_can_be_undone_one_by_one():
     matter = reported()
     promised = matter.due_on
-    matter = taken_back(accepted(matter, to=unit("东一")))
+    matter = undone(accepted(matter, to=unit("东一")))
     assert (matter.stage, matter.holder.short_name) == ("答复", "樵东村")
-    matter = taken_back(matter)
+    matter = undone(matter)
     assert (matter.stage, matter.holder.short_name, offered(matter)) == ("受理", "樵东村", [])
     assert matter.due_on == promised
     assert accepted(matter).stage == "答复"
@@ -122,7 +122,7 @@ def test_steps_of_a_report_can_be_undone_one_by_one():
 def test_undoing_a_rating_returns_the_matter_to_the_rating_step(said):
     matter = rated(answered(), said)
     assert offered(matter, "lin") == []
-    matter = taken_back(matter)
+    matter = undone(matter)
     assert matter.stage == "回访"
     assert not defaults(matter)["text"], "the words of the reporter"
     assert rated(matter).state is MatterState.DONE
@@ -142,7 +142,7 @@ def test_undoing_a_reopening_restores_the_finished_state(over):
     matter = over()
     matter.ended_on = ago(3)
     ended_on, there = matter.ended_on, {step.id for step in matter.steps}
-    matter = taken_back(taken_up_again(matter))
+    matter = undone(taken_up_again(matter))
     assert (matter.state, matter.ended_on, matter.stage) == (MatterState.DONE, ended_on, "")
     assert [step.name for step in matter.steps if step.id not in there] == ["重新办理（已撤回）", "撤回"]
     assert len(offered(done(taken_up_again(matter)))) == 1, "nothing of the former round"
@@ -151,7 +151,7 @@ def test_undoing_a_reopening_restores_the_finished_state(over):
 def test_skipped_step_can_be_undone_and_then_completed():
     matter = voted(begun(), days_ago=9)
     skip_step(matter, "一肩挑", edit(matter))
-    matter = taken_back(read_whole(matter), "两委商议")
+    matter = undone(read_whole(matter), "两委商议")
     assert not defaults(matter)["text"], "not the reason for skipping"
     assert voted(matter, days_ago=8).stage == "党员大会审议"
 
@@ -186,7 +186,7 @@ def test_namesake_of_the_reporter_cannot_undo_the_rating():
 
 
 def test_undoing_a_vote_from_a_record_leaves_the_record_usable():
-    matter = taken_back(finished(), "党员大会审议", by="lin")
+    matter = undone(finished(), "党员大会审议", by="lin")
     assert "党建办" in [step.by_unit for step in matter.steps]
     (vote,) = recorded_votes(matter, next_step(matter.steps))
     assert taken_over(matter, vote).state is MatterState.DONE
@@ -205,7 +205,7 @@ def test_undone_step_keeps_its_extended_deadline():
     matter = done(begun(Track.FUNDED))
     extend(matter, 2, "等材料", edit(matter))
     due = matter.due_on
-    assert taken_back(done(matter)).due_on == due
+    assert undone(done(matter)).due_on == due
     assert [step.name for step in rewritable_steps(matter, person("wen"))] == ["撤回", "初审（已撤回）", "延期", "征集"]
 
 

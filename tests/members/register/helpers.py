@@ -33,7 +33,7 @@ def correct(member, kind, position=-1, *, place=None, by=None, **span):
     return correct_fact(member, old_fact, correction, "登记错了", by=by, at=now())
 
 
-def take_back(member, kind, place=-1):
+def undo_fact(member, kind, place=-1):
     withdraw_fact(member, valid(member, kind)[place], "登记错了", by=None, at=now())
 
 

@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from tests.members.people import assert_refused, enrol, enter, transfer
-from tests.members.register.helpers import LEFT_OUT, correct, grouped, spans, take_back, valid
+from tests.members.register.helpers import LEFT_OUT, correct, grouped, spans, undo_fact, valid
 from tests.organisation.helpers import end, group_of
 from tests.support import cast
 from tests.support.cast import unit
@@ -71,7 +71,7 @@ def test_corrected_transfer_equals_a_right_first_entry_and_is_withdrawn_whole(se
         span = {"since": ago(days)} if half else {"until": ago(days + 1)}
         assert is_accepted(correct, member, K.AFFILIATION, half, **span) == bool(right), days
         assert register(member) == (right or wrong), days
-    take_back(member, K.AFFILIATION)
+    undo_fact(member, K.AFFILIATION)
     assert register(member) == before
 
 
@@ -87,7 +87,7 @@ def test_transfer_is_withdrawn_after_its_old_half_was_corrected_without_a_new_da
     before = register(member)
     transfer(member, "西一", 10)
     correct(member, K.AFFILIATION, 0)
-    take_back(member, K.AFFILIATION)
+    undo_fact(member, K.AFFILIATION)
     assert register(member) == before
 
 
@@ -141,7 +141,7 @@ def test_gap_between_two_groups_is_no_move():
 def test_fact_that_was_withdrawn_after_the_transfer_stays_withdrawn():
     member, _ = grouped("莫撤组")
     transfer(member, "西一", 20)
-    take_back(member, K.GROUP)
+    undo_fact(member, K.GROUP)
     correct(member, K.AFFILIATION, since=ago(10))
     assert spans(member, K.GROUP) == []
 
@@ -154,14 +154,14 @@ def test_stay_between_two_transfers_moves_only_the_facts_that_ended_with_it():
     correct(member, K.AFFILIATION, since=ago(10))
     assert [span[2] for span in spans(member, K.AFFILIATION)] == [36, 11, None]
     assert spans(member, K.AWAY)[0][2] == 36
-    take_back(member, K.AFFILIATION)
+    undo_fact(member, K.AFFILIATION)
     assert spans(member, K.AWAY)[0][2] == 36
 
 
 def test_end_that_was_entered_with_a_new_start_is_withdrawn_alone():
     transfer(member := enrol("莫两头"), "东二", 30)
     correct(member, K.AFFILIATION, since=ago(25), until=ago(5))
-    take_back(member, K.AFFILIATION)
+    undo_fact(member, K.AFFILIATION)
     assert [span[2] for span in spans(member, K.AFFILIATION)] == [26, None]
 
 
@@ -173,7 +173,7 @@ def test_transfer_is_withdrawn_after_the_new_branch_has_given_her_a_group(is_awa
     before = register(member)
     transfer(member, "东一", 20)
     assign_group(unit("第一小组"), [member], since=ago(10), by=None, at=now())
-    take_back(member, K.AFFILIATION)
+    undo_fact(member, K.AFFILIATION)
     assert register(member) == before
 
 
@@ -207,7 +207,7 @@ def test_transfer_with_a_gap_of_an_earlier_release_is_withdrawn_whole():
     before = register(member)
     transfer(member, "西一", 20)
     valid(member, K.AFFILIATION)[-1].since = ago(10)
-    take_back(member, K.AFFILIATION)
+    undo_fact(member, K.AFFILIATION)
     assert register(member) == before
 
 
@@ -216,5 +216,5 @@ def test_withdrawn_group_gives_back_the_days_that_its_correction_took():
     correct(member, K.GROUP, until=ago(21))
     enter(member, K.GROUP, str(ago(20)), place=group_of(unit("东二"), "另一组"))
     correct(member, K.GROUP, since=ago(30))
-    take_back(member, K.GROUP)
+    undo_fact(member, K.GROUP)
     assert [span[2] for span in spans(member, K.GROUP)] == [21]

@@ -124,7 +124,7 @@ def lecture_periods():
 @pytest.mark.parametrize(
     ("query", "values", "periods"),
     [
-        pytest.param("?line=1", {}, ["第1季度", "第2季度", "第3季度", "第4季度"], id="taken back"),
+        pytest.param("?line=1", {}, ["第1季度", "第2季度", "第3季度", "第4季度"], id="undone"),
         pytest.param("", {"valid_from": "2026-1-1"}, ["全年"], id="closed as the upgrade notes say"),
     ],
 )

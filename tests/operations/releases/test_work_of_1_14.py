@@ -13,7 +13,7 @@ import pytest
 
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.papers.helpers import words_of
-from tests.members.register.helpers import take_back, valid
+from tests.members.register.helpers import undo_fact, valid
 from tests.operations.releases.instances import shift_clock, upgraded
 from tests.support import engines
 from tests.support.cast import member, one, unit
@@ -100,7 +100,7 @@ def test_gap_of_a_half_corrected_transfer_is_found_and_closed_as_the_upgrade_not
     lin.fill_in(form, until="2026-12-25", reason="补上空档")
     with in_db:
         assert rolls_in_the_gap() == ["东一", "第二小组"]
-        take_back(member("李丽华"), FactKind.AFFILIATION)
+        undo_fact(member("李丽华"), FactKind.AFFILIATION)
         assert member("李丽华").group_id == unit("第二小组").id
 
 

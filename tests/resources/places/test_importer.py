@@ -1,4 +1,4 @@
-"""Places from a workbook: previewed, entered or corrected, and taken back unless something stands on them."""
+"""Places from a workbook: previewed, entered or corrected, and undone unless something stands on them."""
 
 import pytest
 from sqlalchemy import select

@@ -62,7 +62,7 @@ def reopen(round_id: int, sheet_id: int) -> Response:
 
 @bp.route("/sheets/<int:sheet_id>/reopening/withdrawal", methods=["GET", "POST"])
 def withdraw(round_id: int, sheet_id: int) -> Response:
-    """Make the sheet that was submitted before count again, after it was returned or its judge took it back."""
+    """Make the sheet that was submitted before count again, after it was returned or its judge withdrew it."""
     sheet = one_or_404(sheets_of(round_for(round_id, "lead_panel")), sheet_id)
     judge_at_station = f"{sheet.judge.name}在{sheet.station.name}"
     label = "撤销退回" if sheet.is_returned else "恢复提交"

@@ -93,7 +93,7 @@ def changes_since_signing(round_: Round, results: ResultSet) -> list[str]:
     return changes
 
 
-def take_back_signing(round_: Round, *, drawn_from: int | None, by: Person) -> None:
+def undo_signing(round_: Round, *, drawn_from: int | None, by: Person) -> None:
     """Remove the signature of a short round. Its stars are no longer valid. Raises VersionConflict, RuleBroken."""
     round_.check_version(drawn_from)
     if round_.signed_on is None or round_.stage is not Stage.DELIBERATING:

@@ -52,7 +52,7 @@ def warnings_before_sending(leaver: Leaver, candidates: Sequence[Account]) -> li
 
 
 def warnings_of(handover: Handover) -> list[str]:
-    """Return the warnings to read before a handover is confirmed or taken back."""
+    """Return the warnings to read before a handover is confirmed or undone."""
     if handover.withdrawn_at:
         return []
     grants = reserved_grants(handover)

@@ -5,7 +5,7 @@ import re
 from xiqiao.core.text.phones import without_phones
 from xiqiao.matters.handling.papers import notice_text
 from xiqiao.matters.models import Matter, MatterState, Step
-from xiqiao.matters.steps import is_vote, last_round, notice_after, taken_back_name
+from xiqiao.matters.steps import is_vote, last_round, notice_after, undone_name
 from xiqiao.matters.workflow.resolutions import counting_votes, decided_until, resolution_warning, typed_words
 from xiqiao.matters.workflow.vote_records import comparable_name, invalid_votes, tally_text
 
@@ -13,13 +13,11 @@ _VOTES_IN_FAVOUR = re.compile(r"赞成\s*(\d+)\s*票")
 
 
 def notice_warning(matter: Matter) -> str:
-    """Return a warning if a notice may state an outdated 决议, or a vote that was taken back; else ""."""
+    """Return a warning if a notice may state an outdated 决议, or a vote that was undone; else ""."""
     if matter.state is MatterState.DROPPED:
         return ""
     names = {step.name for step in matter.steps}
-    corrected_votes = [
-        step for step in last_round(matter.steps) if is_vote(step) and taken_back_name(step.name) in names
-    ]
+    corrected_votes = [step for step in last_round(matter.steps) if is_vote(step) and undone_name(step.name) in names]
     for vote in reversed(corrected_votes):
         notice = notice_after(vote, matter.steps)
         if notice and _may_be_outdated(matter, notice, vote):
@@ -59,14 +57,14 @@ def print_warning(matter: Matter) -> str:
 
 
 def notice_doubts(matter: Matter, text: str) -> str:
-    """Name the decisions that the text of a new notice lacks, and those in it that were taken back; else ""."""
+    """Name the decisions that the text of a new notice lacks, and those in it that were undone; else ""."""
     votes = counting_votes(matter)
     if not votes:
         return ""
     decided = [without_phones(words.text) for words in decided_until(matter, votes[-1])]
     comparable_text = comparable_name(without_phones(text))
     missing = [words for words in decided if comparable_name(words) not in comparable_text]
-    names = {taken_back_name(step.name) for step in matter.steps if is_vote(step)}
+    names = {undone_name(step.name) for step in matter.steps if is_vote(step)}
     old_texts = [without_phones(typed_words(matter, step)) for step in matter.steps if step.name in names]
     withdrawn = [words for words in old_texts if words and words in text and words not in notice_text(matter)]
     doubts = (("没有会上议定的", missing), ("还写着已经撤回的", withdrawn))

@@ -1,4 +1,4 @@
-"""Forms for the operations in `acts`, such as extending a deadline or taking back a step."""
+"""Forms for the operations in `acts`, such as extending a deadline or undoing a step."""
 
 from typing import Any, Self
 
@@ -17,7 +17,7 @@ from xiqiao.matters.reports.titles import display_title
 from xiqiao.matters.steps import MatterEvent, is_vote
 from xiqiao.matters.workflow.days import ordering_day
 from xiqiao.matters.workflow.rewriting import rewritable_steps
-from xiqiao.matters.workflow.undo import steps_to_take_back
+from xiqiao.matters.workflow.undo import steps_to_undo
 
 
 class MatterReasonForm(StepForm):
@@ -34,8 +34,8 @@ class ExtensionForm(MatterReasonForm):
     )
 
 
-class TakingBackForm(MatterReasonForm):
-    """Form for 撤回: the step to take back, and the reason."""
+class UndoStepForm(MatterReasonForm):
+    """Form for 撤回: the step to undo, and the reason."""
 
     step = ChosenField("哪一步", coerce=int)
     asks_first = "step"
@@ -43,7 +43,7 @@ class TakingBackForm(MatterReasonForm):
     @classmethod
     def for_matter(cls, matter: Matter, **options: Any) -> Self:
         form = super().for_matter(matter, **options)
-        form.step.choices = choices((step.id, _step_label(step)) for step in steps_to_take_back(matter, current_user))
+        form.step.choices = choices((step.id, _step_label(step)) for step in steps_to_undo(matter, current_user))
         return form
 
 

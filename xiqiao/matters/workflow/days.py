@@ -7,7 +7,7 @@ from sqlalchemy import ColumnElement, and_, or_
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.matters.models import ACCEPT, HAND, NOTHING, NOTICE, Matter, Step
-from xiqiao.matters.steps import EVENTS, is_milestone, steps_now, steps_of_track, steps_to_do, taken_back_name
+from xiqiao.matters.steps import EVENTS, is_milestone, steps_now, steps_of_track, steps_to_do, undone_name
 from xiqiao.matters.workflow.vote_records import refuse_after_invalid_vote
 from xiqiao.meetings.settings import OLDEST_MEETING
 
@@ -89,20 +89,20 @@ def order_error(matter: Matter, step: Step, on: date) -> str:
     return ""
 
 
-def taken_back_copy(matter: Matter, step: Step) -> Step | None:
-    """Return the crossed-out copy of a step that was taken back and not done again."""
-    old_name = taken_back_name(step.name)
+def undone_copy(matter: Matter, step: Step) -> Step | None:
+    """Return the crossed-out copy of a step that was undone and not done again."""
+    old_name = undone_name(step.name)
     copies = [copy for copy in matter.steps if copy.done_on and copy.name in (step.name, old_name)]
     last = max(copies, key=lambda copy: copy.id, default=None)
     return last if last and last.name == old_name else None
 
 
 def proposed_day(matter: Matter, step: Step, today: date) -> date:
-    """Return the default day of a step: its old day if it was taken back, else today.
+    """Return the default day of a step: its old day if it was undone, else today.
 
     The day is moved if it does not fit between the neighbouring steps.
     """
-    old_step = taken_back_copy(matter, step)
+    old_step = undone_copy(matter, step)
     on = (old_step.done_on if old_step else None) or today
     previous, following = neighbours(matter, step)
     if previous and previous.done_on:

@@ -35,7 +35,7 @@ def remind_unit(unit: Unit, duties: Sequence[Duty], *, by: Person, at: datetime)
     return len({duty.debtor.unit_id for duty in duties})
 
 
-def take_reminder_back(unit: Unit, duties: Sequence[Duty], *, by: Person) -> None:
+def withdraw_reminder(unit: Unit, duties: Sequence[Duty], *, by: Person) -> None:
     """Undo `remind_unit`."""
     for (kind_key, period), unit_ids in _units_by_duty(duties).items():
         _delete_reminders(kind_key, period, unit_ids)

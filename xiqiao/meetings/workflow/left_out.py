@@ -124,7 +124,7 @@ def _absentees(meeting: Meeting, lines: list[Attendance]) -> list[Absentee]:
 
 
 def state_left_out(meeting: Meeting, member_id: int, *, is_left_out: bool, by: Person | None) -> None:
-    """Note that the meeting left a member out before it elected, or take that back, and count its elections again.
+    """Note that the meeting left a member out before it elected, or undo that, and count its elections again.
 
     Raises RuleBroken unless the register has the ground and the consent by the day of the meeting.
     """
