@@ -10,7 +10,7 @@ from io import BytesIO
 from statistics import median
 from zipfile import ZipFile
 
-from xiqiao.imports.exports.workbooks import Sheet, Value, write_workbook
+from xiqiao.documents.workbooks import Sheet, Value, write_workbook
 
 ROWS, RUNS = 4000, 5
 

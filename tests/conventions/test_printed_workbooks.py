@@ -10,7 +10,7 @@ from tests.matters.telling import begun, reported
 from tests.meetings.helpers import task_given
 from tests.meetings.ready import finalised
 from xiqiao.core.db import db
-from xiqiao.imports.exports.workbooks import Sheet, write_workbook
+from xiqiao.documents.workbooks import Sheet, write_workbook
 from xiqiao.imports.importers import importers
 
 A4_LANDSCAPE = 842

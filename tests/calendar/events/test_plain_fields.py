@@ -10,8 +10,8 @@ from tests.support.days import soon
 from xiqiao.calendar.events.plan import PLAIN_FIELDS, SHEET_KEYS
 from xiqiao.calendar.importing.export import lines_of_plan
 from xiqiao.calendar.models import Event
-from xiqiao.imports.exports.workbooks import list_workbook
 from xiqiao.imports.importers import importers
+from xiqiao.imports.list_workbooks import list_workbook
 
 #: Columns that people fill, but that need code of their own: a default, a lookup, or a rule between several fields.
 CONVERTED = """

@@ -12,10 +12,10 @@ from lxml import etree
 from openpyxl import load_workbook
 
 from xiqiao.calendar.feeds.ical import FeedEvent, render_feed
-from xiqiao.core.papers.blocks import Facts, Paper, Table, paragraph
-from xiqiao.core.papers.word import word_of
 from xiqiao.core.text.characters import RADICALS, cleaned, folded, for_documents, normalised, plain_signs, unspaced
-from xiqiao.imports.exports.workbooks import Sheet, write_workbook
+from xiqiao.documents.blocks import Facts, Paper, Table, paragraph
+from xiqiao.documents.word import word_of
+from xiqiao.documents.workbooks import Sheet, write_workbook
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from tests.matters.deciding import ALL_FOR, consulted, reviewed, voted
 from tests.matters.telling import done, edit, posted, taken_up_again, undone
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import day
-from xiqiao.core.papers.blocks import text_of
+from xiqiao.documents.blocks import text_of
 from xiqiao.matters.handling.papers import form_papers, notice_paper
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.steps import next_step

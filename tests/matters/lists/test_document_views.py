@@ -19,7 +19,7 @@ from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.paging import paginate
-from xiqiao.core.papers.blocks import text_of
+from xiqiao.documents.blocks import text_of
 from xiqiao.matters.handling.papers import finished_paper, form_papers, notice_paper, plan_text, publisher
 from xiqiao.matters.lists import views
 from xiqiao.matters.models import MatterState, Track

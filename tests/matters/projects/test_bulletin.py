@@ -7,7 +7,7 @@ import pytest
 from tests.matters.telling import done, dropped, edit, load, plan, planned, taken_up_again
 from tests.support.days import soon
 from xiqiao.core.clock import today
-from xiqiao.core.papers.blocks import Table
+from xiqiao.documents.blocks import Table
 from xiqiao.matters.models import Satisfaction
 from xiqiao.matters.projects.actions import report_progress
 from xiqiao.matters.projects.papers import bulletin

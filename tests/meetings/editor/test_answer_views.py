@@ -15,7 +15,7 @@ from tests.support.cast import account, unit
 from tests.support.days import ago
 from xiqiao.calendar.guides.actions import publish_guide, save_guide
 from xiqiao.core.clock import now
-from xiqiao.core.papers.blocks import text_of
+from xiqiao.documents.blocks import text_of
 from xiqiao.meetings.papers.record import first_sheet_blocks
 from xiqiao.meetings.records.display import Record
 from xiqiao.meetings.workflow.content import content_of, record_of

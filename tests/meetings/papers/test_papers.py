@@ -14,7 +14,7 @@ from tests.support.cast import member
 from tests.support.days import ago
 from tests.support.log import logged
 from xiqiao.core.clock import today
-from xiqiao.core.papers.blocks import text_of
+from xiqiao.documents.blocks import text_of
 from xiqiao.meetings.models import MINUTES
 from xiqiao.meetings.papers.blocks import stored_item_blocks
 from xiqiao.meetings.papers.record import first_sheet_blocks, record_papers

@@ -3,8 +3,8 @@
 import pytest
 
 from tests.meetings.papers.helpers import ADMITTED, ELECTION, TABLE, awkward, read, varied
-from xiqiao.core.papers.blocks import Facts, Table
-from xiqiao.core.papers.word import WordFile
+from xiqiao.documents.blocks import Facts, Table
+from xiqiao.documents.word import WordFile
 from xiqiao.meetings.models import MINUTES
 from xiqiao.meetings.papers.platform_fields import platform_fields, whole_text
 from xiqiao.meetings.papers.record import record_papers, sign_in_sheet

@@ -6,8 +6,8 @@ import pytest
 from docx import Document
 from docx.oxml.ns import qn
 
-from xiqiao.core.papers.blocks import Signed
-from xiqiao.core.papers.word import CENTER, WordFile, word_of
+from xiqiao.documents.blocks import Signed
+from xiqiao.documents.word import CENTER, WordFile, word_of
 from xiqiao.meetings.papers.blocks import without_head
 from xiqiao.meetings.papers.summary import summary_paper
 from xiqiao.meetings.reading.formatted_text import blocks_of

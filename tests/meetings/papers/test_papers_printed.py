@@ -7,8 +7,8 @@ import pytest
 
 from tests.meetings.papers.helpers import ADMITTED, varied
 from tests.support.office_suite import converted, text_of
-from xiqiao.core.papers.blocks import Facts, Note, Paper, Signatures, Table, paragraph
-from xiqiao.core.papers.word import WordFile, word_of
+from xiqiao.documents.blocks import Facts, Note, Paper, Signatures, Table, paragraph
+from xiqiao.documents.word import WordFile, word_of
 from xiqiao.meetings.papers.assessments import assessment_form_of_record, grades_paper
 from xiqiao.meetings.papers.record import LAYOUTS, record_papers, sign_in_sheet
 from xiqiao.meetings.papers.summary import summary_paper

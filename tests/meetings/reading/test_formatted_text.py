@@ -2,7 +2,7 @@
 
 import pytest
 
-from xiqiao.core.papers.blocks import Cell, Entries, Grid, ListEntry, Run, Text
+from xiqiao.documents.blocks import Cell, Entries, Grid, ListEntry, Run, Text
 from xiqiao.meetings.reading.formatted_text import blocks_of, without_marks
 
 TABLE = "[表格]\n项目｜金额\n合计｜6168\n[/表格]"

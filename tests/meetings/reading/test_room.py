@@ -6,8 +6,8 @@ import pytest
 from docx import Document
 
 from tests.meetings.reading.word_files import packed, paragraph, run
-from xiqiao.core.papers.blocks import Gap, Paper
-from xiqiao.core.papers.word import word_of
+from xiqiao.documents.blocks import Gap, Paper
+from xiqiao.documents.word import word_of
 from xiqiao.meetings.reading.formatted_text import blocks_of, unformatted, without_marks
 from xiqiao.meetings.reading.word_file import read_word_file
 

@@ -7,7 +7,7 @@ from tests.members.people import enrol
 from tests.support.actions import confirm, give_task
 from tests.support.cast import member, unit
 from xiqiao.core.clock import today
-from xiqiao.core.papers.blocks import text_of
+from xiqiao.documents.blocks import text_of
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.papers.assessments import grades_paper
 from xiqiao.meetings.records.roll_refresh import pending_roll_changes, refresh_roll

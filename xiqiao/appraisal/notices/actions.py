@@ -30,7 +30,8 @@ from xiqiao.core import clock
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.display import formatting as text
-from xiqiao.core.papers.blocks import (
+from xiqiao.core.text.lists import grouped_rows
+from xiqiao.documents.blocks import (
     Block,
     Entries,
     Gap,
@@ -43,8 +44,7 @@ from xiqiao.core.papers.blocks import (
     Signed,
     paragraph,
 )
-from xiqiao.core.papers.word import word_of
-from xiqiao.core.text.lists import grouped_rows
+from xiqiao.documents.word import word_of
 from xiqiao.files.models import File
 from xiqiao.files.settings import DOCX, XLSX
 from xiqiao.files.store import LOST, store_file, whole_content

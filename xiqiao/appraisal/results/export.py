@@ -19,7 +19,7 @@ from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.rounds.rules import UNRATED, RoundRules, rules_from
 from xiqiao.appraisal.sheets.queries import judged_indicators
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.imports.exports.workbooks import Formula, Sheet, Value, write_workbook
+from xiqiao.documents.workbooks import Formula, Sheet, Value, write_workbook
 
 #: Lines of the ledger by their kind.
 LedgerLines = Mapping[str, Sequence[Mapping[str, Any]]]

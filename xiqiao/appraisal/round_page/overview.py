@@ -25,7 +25,7 @@ from xiqiao.appraisal.sign_offs.signed_lists import has_outdated_signature, is_c
 from xiqiao.appraisal.stars.queries import stars_before
 from xiqiao.core.clock import today
 from xiqiao.core.display.formatting import day, moment
-from xiqiao.imports.exports.workbooks import Sheet, Value, write_workbook
+from xiqiao.documents.workbooks import Sheet, Value, write_workbook
 from xiqiao.organisation.town_names import town_names
 
 _LABEL_HEADS = ("村（社区）", "站点")

@@ -12,8 +12,8 @@ from xiqiao.appraisal.results.queries import refuse_outdated, required_set
 from xiqiao.appraisal.round_page.papers import feedback_papers, report_paper
 from xiqiao.appraisal.round_page.review_part import are_stars_given
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.papers.word import word_of
-from xiqiao.imports.exports.downloads import as_download
+from xiqiao.documents.downloads import as_download
+from xiqiao.documents.word import word_of
 
 bp = Blueprint("round_paper", __name__, url_prefix="/rounds/<int:round_id>")
 

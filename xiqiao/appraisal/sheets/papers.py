@@ -6,7 +6,7 @@ from xiqiao.appraisal.sheets.cards import IndicatorCard, cards_of, points_so_far
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.texts import entry_text, shared_text
 from xiqiao.core.display.formatting import moment
-from xiqiao.core.papers.blocks import Note, Paper, Signatures, Table
+from xiqiao.documents.blocks import Note, Paper, Signatures, Table
 
 SCORE_SHEET_HEADS = ("序号", "指标", "满分", "评分", "得分", "原因或说明")
 

@@ -39,8 +39,8 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.display import formatting as text
 from xiqiao.core.exceptions import RuleBroken, refuse
-from xiqiao.core.papers.blocks import Paper, paragraph
 from xiqiao.core.storage.cache import cached
+from xiqiao.documents.blocks import Paper, paragraph
 from xiqiao.rulebook.queries import in_force
 
 

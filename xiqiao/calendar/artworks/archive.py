@@ -11,13 +11,13 @@ from zipfile import ZipFile
 
 from xiqiao.calendar.artworks.models import Artwork
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.papers.blocks import Note, Paper, paragraph
-from xiqiao.core.papers.word import word_of
+from xiqiao.documents.blocks import Note, Paper, paragraph
+from xiqiao.documents.downloads import NOT_IN_FILE_NAMES
+from xiqiao.documents.word import word_of
+from xiqiao.documents.workbooks import Sheet, Value, write_workbook
 from xiqiao.files.chosen import waiting_folder
 from xiqiao.files.settings import SUFFIXES
 from xiqiao.files.store import whole_content
-from xiqiao.imports.exports.downloads import NOT_IN_FILE_NAMES
-from xiqiao.imports.exports.workbooks import Sheet, Value, write_workbook
 
 _HEADERS = ("序号", "题目", "作者", "情况", "文字", "文件")
 _TEXTS = "文字作品.docx"

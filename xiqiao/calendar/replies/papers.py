@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from xiqiao.core.papers.blocks import Facts, Paper, Table
+from xiqiao.documents.blocks import Facts, Paper, Table
 
 TITLE = "签　到　表"
 #: Header and width of each column, in millimetres.

@@ -14,7 +14,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.dates import year_span
 from xiqiao.core.db import db
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.imports.exports.workbooks import Value
+from xiqiao.documents.workbooks import Value
 from xiqiao.meetings.attendance.event_links import is_held_jointly
 from xiqiao.meetings.models import SETTLED, Meeting, Sitting
 

@@ -9,10 +9,10 @@ from xiqiao.core.clock import today
 from xiqiao.core.fields import YearField
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.pages import redirect_to_path
+from xiqiao.documents.downloads import as_download
 from xiqiao.imports.batches.views import importer_or_404
-from xiqiao.imports.exports.downloads import as_download
-from xiqiao.imports.exports.workbooks import list_workbook
 from xiqiao.imports.importers import yearly_records
+from xiqiao.imports.list_workbooks import list_workbook
 
 
 class DownloadYearQuery(QueryForm):

@@ -5,8 +5,8 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.papers.blocks import Block, Facts, Note, Paper, Signatures, Table, paragraph
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.documents.blocks import Block, Facts, Note, Paper, Signatures, Table, paragraph
 from xiqiao.meetings.records.display import Record
 from xiqiao.meetings.records.snapshot import FULL_MEMBER, PROBATIONARY_MEMBER, Content
 from xiqiao.meetings.votes.models import TALLIES, Grade

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
-from xiqiao.core.papers.blocks import Block, Note, Text, paragraph
+from xiqiao.documents.blocks import Block, Note, Text, paragraph
 from xiqiao.meetings.papers.blocks import topic_blocks, vote_blocks
 from xiqiao.meetings.records.display import Record
 

@@ -21,7 +21,7 @@ import re
 from collections.abc import Iterable, Iterator
 from itertools import groupby, product, takewhile
 
-from xiqiao.core.papers.blocks import Block, Cell, Entries, Gap, Grid, ListEntry, Run, Runs, Text, text_of
+from xiqiao.documents.blocks import Block, Cell, Entries, Gap, Grid, ListEntry, Run, Runs, Text, text_of
 
 TABLE = "[表格]"
 TABLE_END = "[/表格]"

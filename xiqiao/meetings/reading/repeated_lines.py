@@ -4,8 +4,8 @@ import re
 from collections.abc import Mapping
 
 from xiqiao.core.dates import parse_day
-from xiqiao.core.papers.blocks import Text
 from xiqiao.core.times.times_of_day import parse_minutes
+from xiqiao.documents.blocks import Text
 from xiqiao.meetings.reading import marks
 from xiqiao.meetings.reading.formatted_text import blocks_of
 from xiqiao.meetings.reading.pasted_headings import HEADING

@@ -9,8 +9,8 @@ from itertools import pairwise
 from math import ceil
 from typing import NamedTuple
 
-from xiqiao.core.papers.blocks import Block, Gap, Grid, Text, text_of_runs
-from xiqiao.core.papers.word import width_of
+from xiqiao.documents.blocks import Block, Gap, Grid, Text, text_of_runs
+from xiqiao.documents.word import width_of
 from xiqiao.meetings.reading.formatted_text import JOIN_MARKS, LEAST_ROOM, LINE_BREAK, MOST_ROOM, blocks_of
 from xiqiao.meetings.reading.repeated_lines import ROW_LABEL
 

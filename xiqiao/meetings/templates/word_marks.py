@@ -10,8 +10,8 @@ from docx.shared import Twips
 from docx.text.paragraph import Paragraph
 from docx.text.run import Run as WordRun
 
-from xiqiao.core.papers.blocks import Grid
-from xiqiao.core.papers.word import NO_PARENT, WIDTH, WordFile, new_element
+from xiqiao.documents.blocks import Grid
+from xiqiao.documents.word import NO_PARENT, WIDTH, WordFile, new_element
 from xiqiao.meetings.reading.formatted_text import BOLD, LINE_BREAK, TABLE, TABLE_END, blocks_of
 
 #: Millimetres for a table inside a cell: its least width, and the margins of the cell.

@@ -7,7 +7,7 @@ from sqlalchemy.orm import joinedload
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.imports.exports.workbooks import Sheet, write_workbook
+from xiqiao.documents.workbooks import Sheet, write_workbook
 from xiqiao.imports.headers.matcher import NOT_IMPORTED
 from xiqiao.members.models import Member, Post
 from xiqiao.members.register.queries import posts_on

@@ -10,7 +10,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import choices, none_if_empty, not_blank
 from xiqiao.core.forms import Form, form_view
 from xiqiao.core.pages import redirect_to
-from xiqiao.imports.exports.paper_pages import papers_at, papers_page
+from xiqiao.documents.paper_pages import papers_at, papers_page
 from xiqiao.operations.privacy.forgetting import decide, expired, is_undecided
 from xiqiao.operations.privacy.notice import HEADINGS, privacy_notice
 from xiqiao.operations.privacy.papers import TITLE, self_check_papers

@@ -1,6 +1,6 @@
 """Word files as offices write them: A4 with the margins, fonts and line pitch of GB/T 9704 (fonts are only named).
 
-`word_of` draws the blocks of `core/papers/blocks.py`.
+`word_of` draws the blocks of `documents/blocks.py`.
 """
 
 import gc
@@ -22,8 +22,8 @@ from docx.shared import Length, Mm, Pt
 from docx.table import Table, _Cell, _Row
 from docx.text.paragraph import Paragraph
 
-from xiqiao.core.papers import blocks
 from xiqiao.core.text.characters import for_documents
+from xiqiao.documents import blocks
 
 #: Fonts.
 TITLE = "方正小标宋简体"

@@ -10,9 +10,9 @@ from docx.shared import Length
 from docx.table import Table
 
 from tests.files.samples import picture
-from xiqiao.core.papers import blocks
-from xiqiao.core.papers.blocks import Cell, Paper, Run, paragraph
-from xiqiao.core.papers.word import PageLayout, word_of
+from xiqiao.documents import blocks
+from xiqiao.documents.blocks import Cell, Paper, Run, paragraph
+from xiqiao.documents.word import PageLayout, word_of
 
 FORMATS = "left_indent first_line_indent right_indent space_before space_after keep_with_next page_break_before"
 

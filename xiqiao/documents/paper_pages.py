@@ -7,9 +7,9 @@ from flask import Blueprint, Response, request, url_for
 
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.pages import render_page
-from xiqiao.core.papers.blocks import Paper
-from xiqiao.core.papers.word import word_of
-from xiqiao.imports.exports.downloads import as_download
+from xiqiao.documents.blocks import Paper
+from xiqiao.documents.downloads import as_download
+from xiqiao.documents.word import word_of
 
 View = Callable[..., Response]
 

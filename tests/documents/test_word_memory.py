@@ -1,6 +1,6 @@
 """The garbage collection that frees the pictures of Word files."""
 
-from xiqiao.core.papers import word
+from xiqiao.documents import word
 
 
 def test_several_small_files_bring_a_collection_as_one_large_file_does(monkeypatch):

@@ -1,14 +1,10 @@
-"""Write Excel workbooks: any sheets (`write_workbook`), or a list that can be imported again (`list_workbook`).
-
-Text that people typed never becomes a formula.
-"""
+"""Write Excel workbooks. Text that people typed never becomes a formula."""
 
 import io
 import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from copy import copy
 from dataclasses import dataclass
-from datetime import date
 from decimal import Decimal
 from itertools import accumulate, chain, count, repeat, zip_longest
 from math import ceil
@@ -17,17 +13,12 @@ from typing import Any, NamedTuple
 from openpyxl import Workbook
 from openpyxl.styles import Alignment, Border, Font, Side
 from openpyxl.utils import get_column_letter
-from openpyxl.worksheet.datavalidation import DataValidation
 from openpyxl.worksheet.properties import PageSetupProperties
 from openpyxl.worksheet.worksheet import Worksheet
 
-from xiqiao.core.dates import PartialDate
 from xiqiao.core.display.formatting import shortened
 from xiqiao.core.text.characters import for_documents
-from xiqiao.imports.cells.columns import HIGHER_KEY
-from xiqiao.imports.exports.column_widths import LEGIBLE_WIDTH, PADDING, ColumnLayout, fit_columns
-from xiqiao.imports.importers import Importer
-from xiqiao.imports.tables.reader import HELP_SHEET, SKIPPED_SUFFIX
+from xiqiao.documents.column_widths import LEGIBLE_WIDTH, PADDING, ColumnLayout, fit_columns
 
 #: Characters that Excel refuses in the name of a sheet.
 NOT_IN_NAMES = re.compile(r"[\[\]:*?/\\']")
@@ -43,16 +34,7 @@ WRAPPED = Alignment(vertical="top", wrap_text=True)
 _AS_NUMBER = Alignment(vertical="top", horizontal="right")
 BOLD = Font(bold=True)
 RULED = Border(*(Side(style="thin", color="999999") for _ in range(4)))
-#: Empty lines of a template that are printed.
-EMPTY_LINES = 25
-#: Lines of a template that offer values to choose from.
-LINES_WITH_CHOICES = 2000
-#: Widths in Excel's unit, which is about one digit.
-PAGE_WIDTH = 240
-NARROWEST_COLUMN = 12
 WIDEST_COLUMN = 40
-#: Most characters of the list of values that Excel accepts for a cell.
-LONGEST_CHOICES = 255
 #: Stands in a column of numbers where none applies.
 NO_FIGURE = "—"
 #: Left and right margin of a printed page, in inches.
@@ -99,17 +81,19 @@ def write_workbook(sheets: Iterable[Sheet]) -> bytes:
     book = Workbook()
     book.remove(book.active)
     for sheet in sheets:
-        _write_sheet(book.create_sheet(_sheet_name(sheet.name, {name.casefold() for name in book.sheetnames})), sheet)
-    return _to_bytes(book)
+        write_sheet(
+            book.create_sheet(unique_sheet_name(sheet.name, {name.casefold() for name in book.sheetnames})), sheet
+        )
+    return to_bytes(book)
 
 
-def _to_bytes(book: Workbook) -> bytes:
+def to_bytes(book: Workbook) -> bytes:
     content = io.BytesIO()
     book.save(content)
     return content.getvalue()
 
 
-def _sheet_name(title: str, used_names: Collection[str]) -> str:
+def unique_sheet_name(title: str, used_names: Collection[str]) -> str:
     """Return a name that Excel accepts for a sheet: at most 31 characters, and unique in the workbook."""
     base_name = NOT_IN_NAMES.sub(" ", for_documents(title))[:31].strip() or "表"
     name = base_name
@@ -120,7 +104,7 @@ def _sheet_name(title: str, used_names: Collection[str]) -> str:
     return name
 
 
-def _write_sheet(worksheet: Worksheet, sheet: Sheet, examples: Sequence[Value] = ()) -> None:
+def write_sheet(worksheet: Worksheet, sheet: Sheet, examples: Sequence[Value] = ()) -> None:
     """Write the sheet. The `examples` are not written, but their columns are made wide enough for them."""
     data_rows = list(sheet.rows)
     rows = [*data_rows, sheet.total] if sheet.total else data_rows
@@ -230,66 +214,3 @@ def _text_width(value: Value) -> int:
     """Return the width of a value in Excel's unit, about one digit. A Chinese character is two."""
     lines = str(value or "").split("\n")
     return max(sum(1 if ord(character) < FIRST_WIDE_CHARACTER else 2 for character in line) for line in lines)
-
-
-def list_workbook(
-    importer: Importer,
-    records: Iterable[Any] = (),
-    further_tables: Mapping[str, list[list[str]]] | None = None,
-    page_footer: str = "",
-) -> bytes:
-    """Return a workbook that can be imported: filled with these records, or an empty template.
-
-    All columns are formatted as text, so that Excel changes neither phones nor dates. A second sheet explains them.
-    The `further_tables` follow on sheets that an import skips. The `page_footer` is printed, but is in no cell.
-    """
-    book = Workbook()
-    columns = [column for column in importer.columns if column.key != HIGHER_KEY]
-    worksheet = book.active
-    headers = [f"{column.label}{'*' if column.is_required else ''}" for column in columns]
-    worksheet.title = _sheet_name(importer.title, ())
-    widest = min(WIDEST_COLUMN, max(NARROWEST_COLUMN, PAGE_WIDTH // len(columns)))
-    rows = [[_cell_value(_value_of(record, column.key)) for column in columns] for record in records]
-    empty_rows = [[""] * len(headers)] * EMPTY_LINES
-    examples = [column.example for column in columns]
-    _write_sheet(worksheet, Sheet(worksheet.title, headers, rows or empty_rows, widest=widest), examples)
-    worksheet.oddFooter.center.text = page_footer or None
-    worksheet.oddHeader.center.text = importer.title
-    for number, column in enumerate(columns, 1):
-        letter = get_column_letter(number)
-        worksheet.column_dimensions[letter].number_format = "@"
-        choices_text = ",".join(column.choices)
-        if choices_text and len(choices_text) <= LONGEST_CHOICES:
-            validation = DataValidation("list", formula1=f'"{choices_text}"', allow_blank=True)
-            validation.add(f"{letter}2:{letter}{max(LINES_WITH_CHOICES, len(rows) + 1)}")
-            worksheet.add_data_validation(validation)
-    explanations = [["整张表", "", importer.explanation, ""]]
-    for column in columns:
-        explanations.append([column.label, "必填" if column.is_required else "", column.instructions, column.example])
-    _write_sheet(book.create_sheet(HELP_SHEET), Sheet(HELP_SHEET, ["列", "必填", "怎么填", "例子"], explanations))
-    for name, table in (further_tables or {}).items():
-        _write_sheet(book.create_sheet(name + SKIPPED_SUFFIX), Sheet(name, headers=table[0], rows=table[1:]))
-    return _to_bytes(book)
-
-
-def _value_of(record: Any, key: str) -> Any:
-    return record.get(key) if isinstance(record, Mapping) else getattr(record, key, None)
-
-
-def _cell_value(value: Any) -> str | int:
-    """Convert a value for an exported cell: None to "", a bool to 是 or 否, a date to ISO text, a tuple to lines.
-
-    An enum gives its label, and a record such as a unit its name. Texts and numbers stay as they are.
-    """
-    if value is None:
-        return ""
-    if isinstance(value, bool):
-        return "是" if value else "否"
-    if isinstance(value, tuple):
-        return "\n".join(value)
-    if isinstance(value, PartialDate):
-        return value.iso
-    if isinstance(value, date):
-        return value.isoformat()
-    label: str | int = getattr(value, "label", getattr(value, "name", value))
-    return label

@@ -1,6 +1,6 @@
 """Blocks of an official paper, from which its page, print and Word file are drawn.
 
-A feature describes its papers in these blocks. `templates/papers/_blocks.html` and `core/papers/word.py` decide
+A feature describes its papers in these blocks. `templates/papers/_blocks.html` and `documents/word.py` decide
 how they look.
 """
 

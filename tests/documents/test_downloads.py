@@ -14,8 +14,8 @@ from xiqiao.appraisal.models import PastStar, StationState
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.batches.preview import sheet_findings
-from xiqiao.imports.exports.workbooks import list_workbook
 from xiqiao.imports.importers import Action, importers
+from xiqiao.imports.list_workbooks import list_workbook
 from xiqiao.members.models import PRESENT, Member
 from xiqiao.members.register.queries import members_of
 from xiqiao.members.roster.export import roster_workbook

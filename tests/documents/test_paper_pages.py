@@ -8,8 +8,8 @@ from wtforms import StringField
 
 from xiqiao.core.authority import require
 from xiqiao.core.filters import QueryForm
-from xiqiao.core.papers.blocks import Paper
-from xiqiao.imports.exports.paper_pages import papers_at, papers_page
+from xiqiao.documents.blocks import Paper
+from xiqiao.documents.paper_pages import papers_at, papers_page
 
 
 class Signer(QueryForm):

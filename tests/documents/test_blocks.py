@@ -1,7 +1,7 @@
 """Blocks of papers: their text, and which of them are printed on one page."""
 
-from xiqiao.core.papers import blocks
-from xiqiao.core.papers.blocks import Cell, Facts, ListEntry, Paper, Run, Table, paragraph, text_of
+from xiqiao.documents import blocks
+from xiqiao.documents.blocks import Cell, Facts, ListEntry, Paper, Run, Table, paragraph, text_of
 
 
 def test_plain_text_of_a_paper_has_one_line_per_paragraph_and_table_row():

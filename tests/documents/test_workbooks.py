@@ -6,11 +6,12 @@ from datetime import date
 from openpyxl import load_workbook
 
 from xiqiao.core.dates import PartialDate
+from xiqiao.documents.downloads import as_download
+from xiqiao.documents.workbooks import Formula, Sheet, write_workbook
 from xiqiao.files.settings import DOCX, XLSX
 from xiqiao.imports.cells.columns import Column
-from xiqiao.imports.exports.downloads import as_download
-from xiqiao.imports.exports.workbooks import Formula, Sheet, list_workbook, write_workbook
 from xiqiao.imports.importers import Action, Importer
+from xiqiao.imports.list_workbooks import list_workbook
 from xiqiao.organisation.models import Unit
 
 

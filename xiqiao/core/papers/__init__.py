@@ -1,1 +1,0 @@
-"""Official papers, and their Word files."""
