@@ -9,7 +9,7 @@ from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome
 from xiqiao.imports.tables.rows import Row
-from xiqiao.organisation.importing.base import ModelImporter
+from xiqiao.organisation.importers import ModelImporter
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.actions import add_resource, edit_resource
 from xiqiao.resources.models import Lecturer, Place

@@ -8,7 +8,7 @@ from tests.organisation.helpers import BASIS, branch, change
 from tests.support.cast import one, unit
 from tests.support.days import ago
 from xiqiao.core.db import db
-from xiqiao.organisation.importing.listed_units import ListedUnits
+from xiqiao.organisation.listed_units import ListedUnits
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.queries import all_units
 from xiqiao.resources.models import Place

@@ -8,8 +8,8 @@ from tests.organisation.helpers import branch, end
 from tests.support.cast import member, unit
 from tests.support.days import ago
 from xiqiao.core.db import db
-from xiqiao.organisation.importing.listed_units import ListedUnits
 from xiqiao.organisation.importing.merged_units import MergedUnits
+from xiqiao.organisation.listed_units import ListedUnits
 from xiqiao.organisation.queries import all_units
 
 ROSTER = [

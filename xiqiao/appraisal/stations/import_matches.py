@@ -5,7 +5,7 @@ from datetime import date
 
 from xiqiao.imports.importers import RowOutcome, conflict
 from xiqiao.imports.tables.rows import Row
-from xiqiao.organisation.importing.base import Register
+from xiqiao.organisation.importers import Register
 from xiqiao.resources.models import Place
 from xiqiao.resources.place_names import PlaceFinder
 

@@ -20,7 +20,7 @@ from xiqiao.imports.cells.plan_dates import day_by_weekday
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, Uncompared, conflict
 from xiqiao.imports.models import Batch
 from xiqiao.imports.tables.rows import Row
-from xiqiao.organisation.importing.base import ListImporter
+from xiqiao.organisation.importers import ListImporter
 from xiqiao.rulebook.actions import change_rule
 from xiqiao.rulebook.models import RuleRow
 from xiqiao.rulebook.queries import history, in_force, last_row_id

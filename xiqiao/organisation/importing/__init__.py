@@ -3,9 +3,9 @@
 A list of units goes through `importer`, which defines the columns and writes the rows. `matches` finds each row's unit
 or plans a new one, and `derived_facts` derives a missing short name, kind, form or parent from the full name.
 
-Other lists only name units, and their importers build on `base`:
+Other lists only name units, and their importers build on `organisation.importers`:
 
-1. `listed_units` finds the unit of a row or title, and `higher_column` narrows the search to the row's village.
+1. `organisation.listed_units` finds the unit of a row or title, and `higher_column` narrows the search to its village.
 2. `new_units` proposes to create the unknown units of a roster or a list of places. `merged_units` and `predecessors`
    suggest an existing unit instead.
 3. After confirmation, `founding` creates the agreed units and `renaming` renames branches. Both can undo it.

@@ -13,7 +13,7 @@ from xiqiao.imports.cells.columns import also
 from xiqiao.imports.cells.model_columns import changes_between, column_of
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, Uncompared, conflict
 from xiqiao.imports.tables.rows import Row
-from xiqiao.organisation.importing.base import ModelImporter, Register
+from xiqiao.organisation.importers import ModelImporter, Register
 from xiqiao.organisation.unit_names import normalised_name
 from xiqiao.resources.lessons.actions import save_lesson, web_address
 from xiqiao.resources.models import Lesson

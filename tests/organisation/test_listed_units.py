@@ -4,7 +4,7 @@ from tests.organisation.helpers import names
 from tests.organisation.unit_tables import is_branch, units
 from tests.support.helpers import cases
 from xiqiao.imports.tables.rows import Row
-from xiqiao.organisation.importing.listed_units import ListedUnits
+from xiqiao.organisation.listed_units import ListedUnits
 
 UNITS = units("""
 樵西一支部 | cooperative_branch | 樵西一支部 | 樵西村

@@ -28,7 +28,7 @@ from xiqiao.imports.importers import (
 )
 from xiqiao.imports.models import Batch
 from xiqiao.imports.tables.rows import Row
-from xiqiao.organisation.importing.listed_units import ListedUnits, has_offices
+from xiqiao.organisation.listed_units import ListedUnits, has_offices
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units, successors_of
 
