@@ -16,7 +16,7 @@ FEATURES = {
     "outreach": "办事",
     "members": "党员和单位",
     "organisation": "党员和单位",
-    "network": "党员和单位",
+    "unit_pages": "党员和单位",
     "resources": "阵地、线路和讲师",
 }
 OTHER_FEATURES = "账号和系统"

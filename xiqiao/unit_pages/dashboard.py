@@ -17,12 +17,12 @@ from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.members.models import Member, Post, Visit
 from xiqiao.members.settings import VISIT_NOTICE
 from xiqiao.members.visits.queries import open_visits
-from xiqiao.network.dues import terms_to_watch
-from xiqiao.network.first_week import has_members, setup_steps
-from xiqiao.network.main_jobs import main_jobs
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.terms import announced_until
 from xiqiao.rulebook.queries import in_force
+from xiqiao.unit_pages.dues import terms_to_watch
+from xiqiao.unit_pages.first_week import has_members, setup_steps
+from xiqiao.unit_pages.main_jobs import main_jobs
 
 _SETUP_STATE = select(and_(exists(Member.id), exists(Post.id)), exists(Unit.id).where(Unit.enabled_on.isnot(None)))
 

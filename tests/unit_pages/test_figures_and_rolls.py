@@ -6,8 +6,8 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
-from tests.network.counting import D, figures
 from tests.support.cast import unit
+from tests.unit_pages.counting import D, figures
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
@@ -20,7 +20,7 @@ from xiqiao.members.register.fact_actions import new_fact, supersede
 from xiqiao.members.register.fact_queries import facts_by_member
 from xiqiao.members.register.roll_queries import roll
 from xiqiao.members.rolls import RollStanding
-from xiqiao.network.figures import NO_BIRTH, UNKNOWN, tables
+from xiqiao.unit_pages.figures import NO_BIRTH, UNKNOWN, tables
 
 AGES, PARTY_AGES = [31, 36, 41, 46, 51, 56, 61], [10, 20, 30, 40, 50]
 

@@ -5,7 +5,7 @@ import re
 from tests.organisation.helpers import branch
 from tests.rulebook.rules import set_rule
 from xiqiao.core.clock import today
-from xiqiao.network.settings import AGE_BANDS
+from xiqiao.unit_pages.settings import AGE_BANDS
 
 
 def test_each_figure_links_to_a_list_with_that_number_of_people(visitor):

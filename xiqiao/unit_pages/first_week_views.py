@@ -20,7 +20,11 @@ from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.imports.batches.queries import visible_batches
 from xiqiao.imports.batches.rereading import read_again
 from xiqiao.imports.models import Batch, BatchState
-from xiqiao.network.first_week import (
+from xiqiao.organisation.actions import enable_units, name_town
+from xiqiao.organisation.models import LONGEST_SHORT_NAME, Unit
+from xiqiao.organisation.queries import town
+from xiqiao.organisation.town_names import TownNames
+from xiqiao.unit_pages.first_week import (
     has_members,
     proposed_first_day,
     setup_steps,
@@ -29,11 +33,7 @@ from xiqiao.network.first_week import (
     waiting_accounts_by_unit,
     waiting_administrators,
 )
-from xiqiao.network.main_jobs import main_jobs
-from xiqiao.organisation.actions import enable_units, name_town
-from xiqiao.organisation.models import LONGEST_SHORT_NAME, Unit
-from xiqiao.organisation.queries import town
-from xiqiao.organisation.town_names import TownNames
+from xiqiao.unit_pages.main_jobs import main_jobs
 
 bp = Blueprint("first_week", __name__)
 
@@ -42,7 +42,7 @@ bp = Blueprint("first_week", __name__)
 def first_week() -> Response:
     require("read_first_week")
     return render_page(
-        "network/first_week.html",
+        "unit_pages/first_week.html",
         jobs=main_jobs(),
         steps=setup_steps(today()),
         waiting_accounts_by_unit=waiting_accounts_by_unit(),
@@ -58,7 +58,7 @@ def phones() -> Response:
     is_own_address = is_bare_ip(request.host_url) and not is_loopback(request.host_url)
     shows_replies = are_replies_shown()
     return render_page(
-        "network/phones.html",
+        "unit_pages/phones.html",
         server_address=urlsplit(request.host_url).hostname if is_own_address else "",
         trial_url=outward_url("privacy.notice") if current_app.config["PUBLIC_URL"] else "",
         shows_replies=shows_replies,

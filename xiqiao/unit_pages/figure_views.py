@@ -14,8 +14,17 @@ from xiqiao.core.paging import LONG_PAGE, paginate
 from xiqiao.meetings.unit_choice import unit_for
 from xiqiao.members.models import Sex, Standing
 from xiqiao.members.party_age import party_age
-from xiqiao.network.figures import AWAY, UNKNOWN, Census, age_bands, branch_names, party_age_bands, summary_text, tables
 from xiqiao.organisation.queries import state_on
+from xiqiao.unit_pages.figures import (
+    AWAY,
+    UNKNOWN,
+    Census,
+    age_bands,
+    branch_names,
+    party_age_bands,
+    summary_text,
+    tables,
+)
 
 #: Bound for the bands in a query. A number that starts no band selects nobody.
 MOST_YEARS = 200
@@ -64,7 +73,7 @@ def show(unit_id: int) -> Response:
     state = state_on(unit, on)
     figures = Census(state, on).figures() if state else None
     return render_page(
-        "network/figures.html",
+        "unit_pages/figures.html",
         unit=unit,
         state=state,
         on=on,
@@ -85,7 +94,7 @@ def people(unit_id: int) -> Response:
     state = state_on(unit, on) or abort(404)
     members = paginate(Census(state, on).select_members(form.values), form.number.data, LONG_PAGE)
     return render_page(
-        "network/figure_people.html",
+        "unit_pages/figure_people.html",
         unit=unit,
         state=state,
         on=on,

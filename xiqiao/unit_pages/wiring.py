@@ -1,11 +1,11 @@
-"""All that `network` adds to the application."""
+"""All that `unit_pages` adds to the application."""
 
 from flask import Flask
 
 from xiqiao.core.dashboard import register_todo_sources
 from xiqiao.core.http.features import add_pages
-from xiqiao.network import dashboard, figure_views, first_week_views, policy, search, settings, views
-from xiqiao.network.cards import views as cards_views
+from xiqiao.unit_pages import dashboard, figure_views, first_week_views, policy, search, settings, views
+from xiqiao.unit_pages.cards import views as cards_views
 
 #: Imported only for the permissions, searches and rules that they declare.
 IMPORTED = (policy, search, settings)

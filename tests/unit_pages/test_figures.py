@@ -3,16 +3,16 @@
 import pytest
 
 from tests.members.people import enrol, enter, transfer
-from tests.network.counting import D, figures
 from tests.organisation.helpers import branch, move
 from tests.support.cast import unit
 from tests.support.days import ago
 from tests.support.helpers import cases
+from tests.unit_pages.counting import D, figures
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.members.corrections.actions import withdraw_fact
 from xiqiao.members.facts import FactKind as K
-from xiqiao.network.figures import NO_BIRTH, UNKNOWN, band_labels, summary_text, tables
+from xiqiao.unit_pages.figures import NO_BIRTH, UNKNOWN, band_labels, summary_text, tables
 
 
 @pytest.fixture

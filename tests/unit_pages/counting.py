@@ -3,8 +3,8 @@
 from datetime import date
 
 from tests.support.cast import unit
-from xiqiao.network.figures import Census
 from xiqiao.organisation.queries import state_on
+from xiqiao.unit_pages.figures import Census
 
 D = date.fromisoformat
 

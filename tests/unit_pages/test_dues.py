@@ -13,9 +13,9 @@ from tests.support.days import ago
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind
-from xiqiao.network.dues import dues_of
-from xiqiao.network.units import standing_counts
 from xiqiao.organisation.models import Term, UnitForm
+from xiqiao.unit_pages.dues import dues_of
+from xiqiao.unit_pages.units import standing_counts
 
 
 def test_unit_page_lists_open_issues_with_their_reason_and_a_link(visitor, in_db):

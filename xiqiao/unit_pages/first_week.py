@@ -27,9 +27,9 @@ from xiqiao.meetings.duties.committees import committee_registrations
 from xiqiao.meetings.models import Meeting, Source
 from xiqiao.members.models import PRESENT, Member, Post, PostKind
 from xiqiao.members.register.queries import posts_on
-from xiqiao.network.main_jobs import appraisal_job, records_job
 from xiqiao.organisation.models import BRANCH_FORMS, Term, Unit, UnitForm, UnitKind
 from xiqiao.organisation.town_names import TownNames, town_names
+from xiqiao.unit_pages.main_jobs import appraisal_job, records_job
 
 #: Maximum number of unfinished units or members that a step lists by name.
 MOST_NAMED = 10

@@ -6,7 +6,7 @@ from tests.members.helpers import BRANCH, VILLAGE
 from tests.organisation.helpers import BASIS, branch, change, end
 from tests.support.cast import unit
 from xiqiao.core.clock import today
-from xiqiao.network.units import name_within
+from xiqiao.unit_pages.units import name_within
 
 
 @pytest.mark.parametrize(

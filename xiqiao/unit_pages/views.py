@@ -14,9 +14,6 @@ from xiqiao.meetings.duties.periods import period_of
 from xiqiao.meetings.duties.queries import board_of
 from xiqiao.meetings.duties.table import branch_board
 from xiqiao.members.posts.holders import posts_held, posts_to_come, posts_to_list
-from xiqiao.network.dues import dues_of, terms_to_watch, units_without_term
-from xiqiao.network.links import related_pages, unit_menu
-from xiqiao.network.units import standing_counts, tiles_below
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import (
     children,
@@ -29,6 +26,9 @@ from xiqiao.organisation.queries import (
 )
 from xiqiao.organisation.terms import announced_until, latest_term, present_term
 from xiqiao.organisation.unit_choice import UnitSearch, unit_or_404
+from xiqiao.unit_pages.dues import dues_of, terms_to_watch, units_without_term
+from xiqiao.unit_pages.links import related_pages, unit_menu
+from xiqiao.unit_pages.units import standing_counts, tiles_below
 
 #: If the town has more units than this, phones show only the villages and not their branches.
 MOST_ON_A_PHONE = 40
@@ -45,7 +45,7 @@ def index() -> Response:
     units_above_by_id = units_above_each(units)
     offices, tiles_by_kind = tiles_below(root) if root and not form.words.data else ([], {})
     return render_page(
-        "network/index.html",
+        "unit_pages/index.html",
         form=form,
         root=root,
         offices=offices,
@@ -71,7 +71,7 @@ def show(unit_id: int) -> Response:
         # The newest term may begin in the future; then no election is due any more.
         dues = dues_of(unit, today(), posts=posts, term=newest_term, counts=counts)
     return render_page(
-        "network/show.html",
+        "unit_pages/show.html",
         unit=unit,
         above=units_above(unit),
         children=children(unit),
@@ -98,7 +98,7 @@ def terms() -> Response:
     terms_and_units = db.session.execute(terms_to_watch(current_user, announced_until(today()))).all()
     names = db.session.scalars(units_without_term(current_user).with_only_columns(Unit.short_name)).all()
     return render_page(
-        "network/terms.html",
+        "unit_pages/terms.html",
         terms=terms_and_units,
         until=announced_until(today()),
         unknown_count=len(names),

@@ -25,8 +25,13 @@ from xiqiao.files.store import send
 from xiqiao.files.upload_field import inspect_upload, store_upload
 from xiqiao.members.models import PRESENT, Member
 from xiqiao.members.register.queries import members_of, visible_members
-from xiqiao.network.cards.actions import enter_pledge, save_brand, save_pledge
-from xiqiao.network.cards.queries import (
+from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import villages
+from xiqiao.organisation.unit_choice import unit_or_404
+from xiqiao.resources.models import TITLE_KINDS, Place
+from xiqiao.resources.queries import places
+from xiqiao.unit_pages.cards.actions import enter_pledge, save_brand, save_pledge
+from xiqiao.unit_pages.cards.queries import (
     board_branches,
     brand_cards,
     is_pledge_withdrawn,
@@ -37,11 +42,6 @@ from xiqiao.network.cards.queries import (
     units_without_brand,
     villages_without_brand,
 )
-from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import villages
-from xiqiao.organisation.unit_choice import unit_or_404
-from xiqiao.resources.models import TITLE_KINDS, Place
-from xiqiao.resources.queries import places
 
 
 class BrandForm(EditForm):
@@ -93,7 +93,7 @@ def brands() -> Response:
     form = DisplayFilter.read()
     units = paginate(brand_cards(only_id=form.card.data), form.number.data)
     return render_page(
-        "network/cards/brands.html",
+        "unit_pages/cards/brands.html",
         form=form,
         units=units,
         title_kinds=TITLE_KINDS,
@@ -105,7 +105,9 @@ def brands() -> Response:
 @bp.get("/brands/table")
 def brand_table() -> Response:
     require("read_network")
-    return render_page("network/cards/brand_table.html", villages=db.session.scalars(villages()).all(), today=today())
+    return render_page(
+        "unit_pages/cards/brand_table.html", villages=db.session.scalars(villages()).all(), today=today()
+    )
 
 
 @bp.get("/brands/plaques/<kind>")
@@ -116,7 +118,7 @@ def plaques(kind: str) -> Response:
     form = DisplayFilter.read()
     holders = places().where(Place.kind == title)
     chosen = holders.where(Place.id == form.card.data) if form.card.data else holders
-    return render_page("network/cards/plaques.html", form=form, kind=title, places=db.session.scalars(chosen).all())
+    return render_page("unit_pages/cards/plaques.html", form=form, kind=title, places=db.session.scalars(chosen).all())
 
 
 @bp.route("/units/<int:unit_id>/brand", methods=["GET", "POST"])
@@ -161,7 +163,7 @@ def pledges() -> Response:
     form = DisplayFilter.read()
     members = paginate(pledge_cards(only_id=form.card.data, unit_words=form.unit.data), form.number.data)
     return render_page(
-        "network/cards/pledges.html",
+        "unit_pages/cards/pledges.html",
         form=form,
         members=members,
         posts=posts_of(members.rows, today()),
@@ -179,7 +181,7 @@ def board(unit_id: int) -> Response:
     members = db.session.scalars(members_of(branch).where(Member.standing.in_(PRESENT))).all()
     shown = [member for member in members if member.pledge]
     return render_page(
-        "network/cards/board.html",
+        "unit_pages/cards/board.html",
         branch=branch,
         shown=shown,
         others=[member for member in members if not member.pledge and may("enter_pledge", member)],

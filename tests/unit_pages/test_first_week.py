@@ -11,8 +11,8 @@ from xiqiao.accounts.models import Account, Grant
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.members.models import Standing
-from xiqiao.network.first_week import setup_steps, waiting_accounts_by_unit
 from xiqiao.organisation.models import Unit
+from xiqiao.unit_pages.first_week import setup_steps, waiting_accounts_by_unit
 
 NEVER_ACTIVATED = update(Account).values(password_hash=None, password_changed_at=None)
 

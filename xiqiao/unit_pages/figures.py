@@ -23,10 +23,10 @@ from xiqiao.members.register.dated_conditions import (
     is_years_ago,
 )
 from xiqiao.members.register.queries import name_order
-from xiqiao.network.settings import AGE_BANDS, PARTY_AGE_BANDS
 from xiqiao.organisation.models import UnitForm, UnitKind, UnitState
 from xiqiao.organisation.queries import states_on
 from xiqiao.rulebook.queries import in_force
+from xiqiao.unit_pages.settings import AGE_BANDS, PARTY_AGE_BANDS
 
 #: Band of members who have no birth date, or no Party age.
 UNKNOWN = -1
