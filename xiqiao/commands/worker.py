@@ -14,7 +14,7 @@ from xiqiao.jobs import worker
 from xiqiao.operations.command_lines import refuse_to_serve_as_root
 from xiqiao.operations.nightly import ensure_nightly
 from xiqiao.operations.schema import why_not_started
-from xiqiao.serving import on_stop_signal
+from xiqiao.server.serving import on_stop_signal
 
 
 @click.command(help="后台任务：夜间备份、检查、待发通知。由 run 一并启动。")

@@ -6,7 +6,7 @@ from dataclasses import replace
 from xiqiao.config import load_settings
 from xiqiao.core.http.hosts import why_not_listen
 from xiqiao.launch.collector import loading_program
-from xiqiao.serving import open_listener, run_server
+from xiqiao.server.serving import open_listener, run_server
 
 
 def start_public_process(host: str, port: int) -> None:

@@ -18,7 +18,7 @@ from multiprocessing.process import BaseProcess
 from xiqiao.commands.worker import run_worker
 from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
-from xiqiao.serving import on_stop_signal, serve_until, stop_signals
+from xiqiao.server.serving import on_stop_signal, serve_until, stop_signals
 
 #: Beside a job, a page waits this long for the interpreter lock after each row that it reads. The default is 0.005.
 _SWITCH_SECONDS = 0.0002

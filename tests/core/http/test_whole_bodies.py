@@ -14,7 +14,7 @@ from tests.support.visitor import Visitor
 from xiqiao.core.app import refuse_invalid_post
 from xiqiao.core.db import db
 from xiqiao.home.suggestions.models import Suggestion
-from xiqiao.serving import open_listener, run_server
+from xiqiao.server.serving import open_listener, run_server
 
 TEXT = "同意修路，但需等镇里批准后才能办理。"
 

@@ -23,7 +23,7 @@ _HEADERS = ("序号", "题目", "作者", "情况", "文字", "文件")
 _TEXTS = "文字作品.docx"
 #: Most characters of a file's name. File systems allow 255 bytes, and Windows 260 characters for the whole path.
 _LONGEST_NAME = 60
-#: One archive at a time, since four would take all the threads that serve pages (`core/http/threads.py`).
+#: One archive at a time, since four would take all the threads that serve pages (`server/threads.py`).
 _packing = Lock()
 
 

@@ -1,7 +1,7 @@
 """Limit on the Word yearbooks that one process builds at a time.
 
 A yearbook with photographed pages occupies a thread for many seconds. Without a limit, four downloads would take all
-the threads that serve pages (`core/http/threads.py`).
+the threads that serve pages (`server/threads.py`).
 """
 
 from collections.abc import Iterator

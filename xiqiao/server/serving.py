@@ -3,8 +3,8 @@
 waitress gives a request to a thread when it has arrived completely. So a phone that loses its network while it sends
 holds up nobody; after two silent minutes its connection is closed.
 
-`python -m xiqiao.serving 127.0.0.1 5000 wsgi:app` runs the server alone. With SERVER=granian, server and worker are
-started as separate programs (`serve_programs`).
+`python -m xiqiao.server.serving 127.0.0.1 5000 wsgi:app` runs the server alone. With SERVER=granian, server and worker
+are started as separate programs (`serve_programs`).
 """
 
 import ctypes
@@ -27,12 +27,12 @@ from waitress import wasyncore
 from waitress.server import create_server
 
 from xiqiao.config import ROOT
-from xiqiao.core.http.connections import Connection
-from xiqiao.core.http.threads import Dispatcher
+from xiqiao.server.connections import Connection
+from xiqiao.server.threads import Dispatcher
 
-#: Processes of granian and of `python -m xiqiao.serving`. The launcher follows the setting `processes`.
+#: Processes of granian and of `python -m xiqiao.server.serving`. The launcher follows the setting `processes`.
 PROCESSES = 2
-#: Threads of each process of granian, where a slow sender occupies one. Those of waitress: `core/http/threads.py`.
+#: Threads of each process of granian, where a slow sender occupies one. Those of waitress: `server/threads.py`.
 THREADS = 16
 #: Open connections of each process. Each may take three of a service's 1,024 descriptors: its socket, and temporary
 #: files for a large request and a large answer. On Windows more than 512 sockets would end the server.
@@ -154,7 +154,7 @@ def _create_server(application: Any, listener: socket.socket, channels: dict[int
 def server_command(host: str, port: str, name: str) -> list[str]:
     """Return the module that serves, with its arguments: granian if `name` says so, else this one."""
     if name != "granian":
-        return ["xiqiao.serving", host, port, "wsgi:app"]
+        return ["xiqiao.server.serving", host, port, "wsgi:app"]
     return (
         f"granian --interface wsgi --host {host} --port {port} --workers {PROCESSES} --blocking-threads {THREADS} "
         f"--respawn-failed-workers --workers-kill-timeout {STOP_SECONDS} --log-level error wsgi:app"
