@@ -171,12 +171,12 @@ def hold(size: Size, judges: Sequence[Account], places: Sequence[Place]) -> None
         ),
     )
     while round_.stage is not Stage.SCORING:
-        advance(round_, drawn_from=round_.version, by=office, at=now())
+        advance(round_, version=round_.version, by=office, at=now())
     stations = db.session.scalars(select(Station.id).where(Station.round_id == round_.id).order_by(Station.id)).all()
     fill_sheets(stations, round_.judges[: size.drafts], SheetState.DRAFT, rubric.indicators)
     fill_sheets(stations, round_.judges[size.drafts :], SheetState.SUBMITTED, rubric.indicators)
     if not size.drafts:
-        advance(reload_round(round_), drawn_from=round_.version, by=office, at=now())
+        advance(reload_round(round_), version=round_.version, by=office, at=now())
 
 
 def rubric_of(length: int, by: Account) -> RubricVersion:

@@ -80,7 +80,7 @@ def a_signature(known: Known) -> dict[str, str]:
 
 
 def a_mark(known: Known) -> dict[str, str]:
-    """Another one each time, drawn from the one before."""
+    """Another one each time, with the version of the one before."""
     number = next(known["marks"])
     return {"entry": str(number % 2 + 1), "reason": new_key(), "drawn_from": str(number), "token": known["token"]}
 

@@ -1,5 +1,5 @@
-/* Finds a form or link again after a response or a reload has drawn it anew. `describe` returns plain data, from which
-   `find` returns the same control, and `placeOf` the part of the page to which it belongs. */
+/* Finds a form or link again after a response or a reload has rendered it anew. `describe` returns plain data, from
+   which `find` returns the same control, and `placeOf` the part of the page to which it belongs. */
 (() => {
   'use strict';
 

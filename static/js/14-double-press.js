@@ -6,7 +6,7 @@
 
   const { tabStore } = window.xiqiao;
   const TOGGLES = 'summary, [type=checkbox], .phrases button';
-  /* Each press on a month's arrow draws that arrow anew. */
+  /* Each press on a month's arrow renders that arrow anew. */
   const GUARDED = `${TOGGLES}, [type=radio], button:not(.turn-to)`;
   /* Milliseconds from the last press that counted. Seeing a wrong tick takes less time than reading a new button. */
   const SWITCHED = 400;
@@ -19,7 +19,7 @@
 
   const covers = ({ left, right, top, bottom }, { x, y }) => Math.min(x - left, right - x, y - top, bottom - y) > SHARED_BORDER;
 
-  /* An autosave may have drawn the same checkbox anew. */
+  /* An autosave may have rendered the same checkbox anew. */
   const isLastControl = (control) => control === lastControl ||
     Boolean(lastControl && control.matches('[type=checkbox][id]') && control.id === lastControl.id);
 

@@ -1,6 +1,6 @@
-/* The rule for a slow network: a page sends one request at a time, in the order of the taps, and draws each response
-   before it sends the next request. So the last tap is stored last and drawn last. Presses (37-presses.js), autosaves
-   and uploads all take their turn here. */
+/* The rule for a slow network: a page sends one request at a time, in the order of the taps, and renders each response
+   before it sends the next request. So the last tap is stored last and rendered last. Presses (37-presses.js),
+   autosaves and uploads all take their turn here. */
 (() => {
   'use strict';
 

@@ -25,7 +25,7 @@
   const showOnTop = (box) => document.getElementById('notices').appendChild(box);
 
   /* A note follows the buttons, so that they stay where they are. Return false if the page has no such place. A form
-     that was drawn anew gets the key of the press back, so that the server recognises a repetition. */
+     that was rendered anew gets the key of the press back, so that the server recognises a repetition. */
   const show = (note) => {
     const place = places.placeOf(note.where);
     const control = places.find(note.where);

@@ -1,11 +1,11 @@
-/* Keeps what the user has typed or ticked and the server has not got, when a response draws the form anew or redirects
-   to the same page. Only the changed fields are copied; all others show what is stored. */
+/* Keeps what the user has typed or ticked and the server has not got, when a response renders the form anew or
+   redirects to the same page. Only the changed fields are copied; all others show what is stored. */
 (() => {
   'use strict';
 
   const { xiqiao } = window;
   const { places, tabStore } = xiqiao;
-  /* The values of each form that the server has accepted since the form was drawn. */
+  /* The values of each form that the server has accepted since the form was rendered. */
   const accepted = new WeakMap();
   /* The form and values of each autosave. */
   const autosaves = new WeakMap();
@@ -29,7 +29,7 @@
   const valueOf = (field) => (isTick(field) ? field.checked : field.value);
   const valuesOf = (form) => new Map(keyed(form).map(([key, field]) => [key, valueOf(field)]));
 
-  const drawnValueOf = (field) => {
+  const renderedValueOf = (field) => {
     if (isTick(field)) return field.defaultChecked;
     if (!field.options) return field.defaultValue;
     return (Array.from(field.options).find((option) => option.defaultSelected) || field.options[0] || field).value;
@@ -47,7 +47,7 @@
     const fields = keyed(form).map(([key, field]) => ({
       key,
       value: valueOf(field),
-      before: known.has(key) ? known.get(key) : drawnValueOf(field),
+      before: known.has(key) ? known.get(key) : renderedValueOf(field),
       hasFocus: field === document.activeElement,
       caret: field.selectionStart,
     })).filter(({ value, before, hasFocus }) => value !== before || (hasFocus && !isSender));
@@ -171,7 +171,7 @@
 
   xiqiao.typing = {
     valuesOf,
-    /* Return whether the user is in a field or fold that the last response drew anew. The focus should then stay there. */
+    /* Return whether the user is in a field or fold that the last response rendered anew. The focus should then stay there. */
     goesOn: () => focused === document.activeElement,
   };
 })();

@@ -37,7 +37,7 @@ def end_role(login, by="aan"):
 
 
 def disable(login, by="axi"):
-    disable_account(account(login), "调离", drawn_from=account(login).version, by=account(by), at=now())
+    disable_account(account(login), "调离", version=account(login).version, by=account(by), at=now())
 
 
 def enter_today(login, kind):

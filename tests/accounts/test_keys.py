@@ -99,7 +99,7 @@ def is_signed_out(find_login):
 
 
 def enable(login):
-    enable_account(account(login), "调回", drawn_from=account(login).version, by=account("axi"))
+    enable_account(account(login), "调回", version=account(login).version, by=account("axi"))
 
 
 def withdraw_loan():

@@ -40,4 +40,4 @@ def applying(*units, state=StationState.DRAFT, **more):
 def fill(station, round_, points):
     """Save self-scores, given by the numbers of their indicators."""
     scores = {indicator(round_, number): (value and Decimal(value), "") for number, value in points.items()}
-    save_self_marks(station, scores, drawn_from=station.version, by=person("feng"))
+    save_self_marks(station, scores, version=station.version, by=person("feng"))

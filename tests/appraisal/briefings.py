@@ -36,7 +36,7 @@ def two_rounds() -> str:
     short_round(Guest("何佩珊", None)).briefs_judges = True
     db.session.commit()
     hand_in(reason=REASON)
-    advance(loaded(1), drawn_from=loaded(1).version, **office())
+    advance(loaded(1), version=loaded(1).version, **office())
     sign_list(loaded(1), today(), **office())
     second_round()
     return add_application(4)

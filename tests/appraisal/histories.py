@@ -87,7 +87,7 @@ def hand_in_again(history, n):
     for sheet in given_back(round_)[:1]:
         item = indicator(round_, "3")
         enter_mark(sheet, item, MarkEntry(str(n % 31), "", current_marks(sheet.id)[item.id].number), **history.office)
-        submit_sheet(sheet, drawn_from=sheet.version, **history.office)
+        submit_sheet(sheet, version=sheet.version, **history.office)
 
 
 def withdraw_a_return(history, n):
@@ -120,8 +120,8 @@ def vote(history, n):
 def correct(history, n):
     station = history.station(n)
     item = indicator(history.round_, "5")
-    drawn_from = shared_marks(station.id)[item.id].number
-    correct_mark(station, item, str(n % 21), reason="查实", minute="纪要4号", drawn_from=drawn_from, **history.office)
+    version = shared_marks(station.id)[item.id].number
+    correct_mark(station, item, str(n % 21), reason="查实", minute="纪要4号", version=version, **history.office)
 
 
 def recuse(history, n):
@@ -176,14 +176,14 @@ def answer(history, n):
         state = ObjectionState.UPHELD if n % 3 else ObjectionState.DISMISSED
         reply = f"{round_.title}：已查实"
         answer_objection(
-            objection, state, reply, changes_results=n % 3 > 1, drawn_from=objection.version, **history.office
+            objection, state, reply, changes_results=n % 3 > 1, version=objection.version, **history.office
         )
 
 
 def settle_upheld(history):
     """Answer 成立，已改正或结果不变 to each objection that still awaits a correction."""
     for objection in list(objections_to_correct()):
-        values = {"changes_results": False, "drawn_from": objection.version, **history.office}
+        values = {"changes_results": False, "version": objection.version, **history.office}
         correct_answer(objection, ObjectionState.UPHELD, "结果不变", "没有要改的", **values)
 
 
@@ -203,7 +203,7 @@ def go_on(history, n=0):
         history.at += timedelta(days=21)
     prepare_sign_off(round_, "纪要5号", clock.local(history.at).date(), **history.office)
     confirm_sign_off(round_, last_sign_off(round_, step_to_sign(round_)).id, by=person("wu"), at=history.at)
-    advance(round_, drawn_from=round_.version, **history.office)
+    advance(round_, version=round_.version, **history.office)
 
 
 ACTS = (

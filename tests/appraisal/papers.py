@@ -30,7 +30,7 @@ def copied(station, judge, clerk, entries=None, reason="门牌缺失") -> PaperS
     """Let the clerk type the judge's paper: full marks except for `entries`. The id of each indicator is its number."""
     paper = paper_of(station, judge)
     given = {int(number): MarkEntry(entry, reason) for number, entry in (FULL | (entries or {})).items()}
-    assert enter_paper(paper, given, drawn_from=paper.number, **office(clerk)) == {}
+    assert enter_paper(paper, given, version=paper.number, **office(clerk)) == {}
     return paper_of(station, judge)
 
 

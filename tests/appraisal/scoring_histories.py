@@ -48,7 +48,7 @@ def complete(history, sheet):
     """Fill in the missing marks of a sheet, and hand it in."""
     for each in missing_on(sheet)[0]:
         enter_mark(sheet, each, MarkEntry(FULL[each.number]), **history.office)
-    submit_sheet(sheet, drawn_from=sheet.version, **history.office)
+    submit_sheet(sheet, version=sheet.version, **history.office)
 
 
 def hand_in(history, n):
@@ -71,7 +71,7 @@ def collect(history, n):
     item = indicator(history.round_, "4")
     if there := shared_marks(station.id).get(item.id):
         correct_mark(
-            station, item, "9,1", reason="漏计一人", second_name="周小敏", drawn_from=there.number, **history.office
+            station, item, "9,1", reason="漏计一人", second_name="周小敏", version=there.number, **history.office
         )
     else:
         collect_mark(station, item, "8,1", second_name="周小敏", **history.office)
@@ -125,7 +125,7 @@ def close_station(history, n):
 
 def close_scoring(history, n=0):
     round_ = history.round_
-    advance(round_, drawn_from=round_.version, is_confirmed=True, **history.office)
+    advance(round_, version=round_.version, is_confirmed=True, **history.office)
 
 
 def by_all(act):

@@ -66,7 +66,7 @@ def dashboard_of(visitor):
 
 @pytest.fixture
 def set_day(monkeypatch):
-    """`set_day(DECIDED, 30)`: the dashboard is drawn 30 days after that day."""
+    """`set_day(DECIDED, 30)`: the dashboard is rendered 30 days after that day."""
     return lambda day, days=0: monkeypatch.setattr(dashboard, "today", lambda: day + timedelta(days=days))
 
 

@@ -163,7 +163,7 @@ def open_day(unit, since, until, **more):
 
 
 def edit(event, reason="", by=None, **values):
-    edit_event(event, replace(plan_of(event), **values), reason=reason, drawn_from=event.version, by=by)
+    edit_event(event, replace(plan_of(event), **values), reason=reason, version=event.version, by=by)
 
 
 def put_off(event, day, starts="14:30", ends="16:00", **more):
@@ -173,7 +173,7 @@ def put_off(event, day, starts="14:30", ends="16:00", **more):
 def publish_topic(day, topic):
     """Publish or correct the theme of this day's month."""
     old = guide_of(day.year, day.month)
-    guide = save_guide(day.year, day.month, {"topic": topic}, drawn_from=old and old.version, by=account("lin"))
+    guide = save_guide(day.year, day.month, {"topic": topic}, version=old and old.version, by=account("lin"))
     if guide.published_at is None:
         publish_guide(guide, by=account("lin"), at=now())
     return guide

@@ -77,7 +77,7 @@ def enter_notice(year, text, source="国办通知", *, is_whole=True):
         date(year, 1, 1),
         source=source,
         reason="新年度",
-        drawn_from=last_row_id(definition),
+        version=last_row_id(definition),
         by=account("lin"),
         at=now(),
     )

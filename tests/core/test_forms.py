@@ -58,7 +58,7 @@ def test_posted_form_does_not_inherit_the_version_number_of_the_stored_row(app):
     record = SimpleNamespace(title="旧", count=1, version=4)
     for method, values in (("GET", ("旧", 1, 4)), ("POST", ("新", 1, None))):
         with app.test_request_context(method=method, data={"title": "新"}):
-            form = Edited.drawn(record)
+            form = Edited.for_record(record)
             assert (form.title.data, form.count.data, form.version.data) == values
 
 
@@ -174,5 +174,8 @@ def test_short_radio_choices_are_inline_and_long_ones_are_stacked(app):
         long = RadioField(choices=choices([("1", "不成立"), ("2", "异议成立，请评委重看或者更正数据，再重新计算")]))
 
     with app.test_request_context():
-        drawn = map(app.jinja_env.get_template("ui/forms.html").module.field, Choosing())
-        assert [re.findall('class="(field names|choice)"', html) for html in drawn] == [["field names"], ["choice"] * 2]
+        rendered = map(app.jinja_env.get_template("ui/forms.html").module.field, Choosing())
+        assert [re.findall('class="(field names|choice)"', html) for html in rendered] == [
+            ["field names"],
+            ["choice"] * 2,
+        ]

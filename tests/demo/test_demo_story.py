@@ -221,7 +221,7 @@ def check_judge_and_office(judge, office):
         assert len(unmarked) == 3
         marks = {indicator.id: MarkEntry("D" if indicator.scale.tiers else "0") for indicator in unmarked}
         assert not save_entries(sheet, marks, is_form=True, by=person("gu"), at=now())
-        submit_sheet(sheet, drawn_from=sheet.version, by=person("gu"), at=now())
+        submit_sheet(sheet, version=sheet.version, by=person("gu"), at=now())
         db.session.commit()
     assert "下一步请点上面的“党建办”" in judge.open("/sheets/day").html
     latest_round = links_on(stars, "/rounds/")[0]

@@ -17,7 +17,7 @@ from xiqiao.documents.word import PageLayout, word_of
 FORMATS = "left_indent first_line_indent right_indent space_before space_after keep_with_next page_break_before"
 
 
-def drawn(*papers):
+def rendered(*papers):
     return Document(io.BytesIO(word_of(papers)))
 
 
@@ -35,7 +35,7 @@ def described(part):
 
 
 def outline(*content, **options):
-    return "\n".join(["", *map(described, drawn(Paper("题", content, **options)).iter_inner_content()), ""])
+    return "\n".join(["", *map(described, rendered(Paper("题", content, **options)).iter_inner_content()), ""])
 
 
 def test_letter_has_the_standard_fonts_indents_and_signature_position():
@@ -141,7 +141,7 @@ LEFT 　　　　　年　　月　　日 仿宋16
 
 
 def test_table_header_repeats_on_each_page_and_rows_get_the_given_height():
-    (table,) = drawn(Paper("名单", [blocks.Table("名", "甲", [30], height=12)])).tables
+    (table,) = rendered(Paper("名单", [blocks.Table("名", "甲", [30], height=12)])).tables
     assert [("tblHeader" in row._tr.xml, row.height and round(row.height.mm)) for row in table.rows] == [
         (True, None),
         (False, 12),
@@ -164,7 +164,7 @@ LEFT 一 仿宋14 | LEFT 一 仿宋14 | LEFT 二二二二二二二二二二二�
 
 def test_pasted_table_with_many_columns_gets_a_smaller_font():
     cell = Cell(((Run("一"),),))
-    tables = drawn(Paper("表", [blocks.Grid([[cell] * count]) for count in (4, 5, 10)])).tables
+    tables = rendered(Paper("表", [blocks.Grid([[cell] * count]) for count in (4, 5, 10)])).tables
     assert [table.cell(0, 0).paragraphs[0].runs[-1].font.size.pt for table in tables] == [14, 13, 9]
 
 
@@ -177,7 +177,7 @@ def test_photographs_are_placed_two_per_row_and_tall_ones_are_scaled_down():
     def photograph(height):
         return blocks.Picture(f"高{height}", str, lambda: picture(size=(74, height)))
 
-    document = drawn(Paper("照片", [blocks.Pictures([*map(photograph, (50, 120, 61))])]))
+    document = rendered(Paper("照片", [blocks.Pictures([*map(photograph, (50, 120, 61))])]))
     assert [(round(shape.width.mm), round(shape.height.mm)) for shape in document.inline_shapes] == [
         (74, 50),
         (37, 60),
@@ -190,7 +190,7 @@ def test_photographs_are_placed_two_per_row_and_tall_ones_are_scaled_down():
 
 
 def test_each_paper_in_a_word_file_starts_a_new_page_but_its_copies_do_not():
-    document = drawn(Paper("甲", []), Paper("乙", [paragraph("一"), blocks.Signed("办", "日")], copies=2))
+    document = rendered(Paper("甲", []), Paper("乙", [paragraph("一"), blocks.Signed("办", "日")], copies=2))
     assert (
         "\n".join(["", *map(described, document.paragraphs), ""])
         == """
@@ -215,13 +215,13 @@ def test_page_layout_of_a_word_file_is_taken_from_its_first_paper():
         ({"is_wide": True}, "LANDSCAPE 297 210 26 28 35 37 18"),
         ({"copies": 2}, "PORTRAIT 210 297 12 12 28 26 14"),
     ):
-        (section,) = drawn(Paper("甲", [], **options), Paper("乙", [])).sections
+        (section,) = rendered(Paper("甲", [], **options), Paper("乙", [])).sections
         millimetres = [f"{getattr(section, name).mm:.0f}" for name in PageLayout._fields]
         assert " ".join([section.orientation.name, *millimetres]) == sizes
 
 
 def test_draft_pages_have_a_draft_mark_and_a_page_number_at_the_outer_edge():
-    document = drawn(Paper("甲", [], mark="草稿"), Paper("乙", []))
+    document = rendered(Paper("甲", [], mark="草稿"), Paper("乙", []))
     (section,) = document.sections
     margins = section.header, section.even_page_header, section.footer, section.even_page_footer
     assert [(line.text, line.alignment.name) for margin in margins for line in margin.paragraphs] == [
@@ -241,7 +241,7 @@ def test_tall_row_may_break_in_each_kind_of_table_and_is_not_tied_to_the_signatu
         blocks.Table("注", [[text] for text in texts], [150]),
         blocks.Grid([[Cell(((Run(text),),))] for text in texts]),
     ):
-        (table,) = drawn(Paper("表", [block, blocks.Signatures("甲")])).tables
+        (table,) = rendered(Paper("表", [block, blocks.Signatures("甲")])).tables
         short, tall = (row._tr.xml for row in table.rows[-2:])
         assert ("cantSplit" in short, "cantSplit" in tall, "keepNext" in tall) == (True, False, False), block.kind
 
@@ -262,5 +262,5 @@ LEFT 丙（签字）： 仿宋14 keep_with_next
 LEFT 　　　　　年　　月　　日 仿宋14
 """
     )
-    document = drawn(Paper("题", [], is_own_text=True), Paper("题", [paragraph("丁")]))
+    document = rendered(Paper("题", [], is_own_text=True), Paper("题", [paragraph("丁")]))
     assert described(document.paragraphs[-1]) == "JUSTIFY 丁 仿宋16 first_line_indent=32"

@@ -46,7 +46,7 @@ AXE_OPTIONS = {"resultTypes": ["violations"], "selectors": False, "preload": Fal
 #: Checking colours takes several times as long as all other rules.
 NO_COLOURS = {"rules": {"color-contrast": {"enabled": False}}}
 #: Replace the page by another one, with its own styles and scripts, and return the status of the answer.
-DRAW = """async path => {
+RENDER = """async path => {
   const answer = await fetch(path), page = await answer.text();
   history.replaceState(null, '', answer.url);
   document.open();
@@ -144,9 +144,9 @@ class BrowserUser:
         self.page.goto(path)
         return self
 
-    def draw(self, path: str) -> BrowserUser:
+    def render(self, path: str) -> BrowserUser:
         """Show a page that is only looked at: it takes two thirds of the time of `open`."""
-        status = self.page.evaluate(DRAW, path)
+        status = self.page.evaluate(RENDER, path)
         assert status == 200, f"{path} answers {status}"
         return self
 

@@ -90,7 +90,7 @@ def test_refused_phone_hides_the_words_and_keeps_its_sheets_and_marks(status, ph
             if status == 401:
                 void_slip(round_.judges[3], "丢失", **office())
             else:
-                stop_round(round_, "改期", drawn_from=round_.version, **office())
+                stop_round(round_, "改期", version=round_.version, **office())
     expect(phone.page.get_by_text(REASON)).to_be_hidden()
     assert not unfolded_words(phone)
     with phone.without_network():
@@ -99,7 +99,7 @@ def test_refused_phone_hides_the_words_and_keeps_its_sheets_and_marks(status, ph
         assert not unfolded_words(phone)
         phone.open("about:blank")
     if status == 403:
-        stored(lambda: resume_round(loaded(2), drawn_from=loaded(2).version, **office()))
+        stored(lambda: resume_round(loaded(2), version=loaded(2).version, **office()))
     scan_new_slip(phone, stored)
     line(phone, "已保存")
     expect(phone.page.locator("[data-done]:visible")).to_have_text("1")

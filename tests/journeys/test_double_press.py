@@ -179,7 +179,7 @@ def test_sheet_says_that_it_ignored_the_second_tap(at):
     assert gu.page.get_by_text("点得太快，没有记上").count() == 1
 
 
-def test_each_press_on_a_link_that_is_drawn_anew_counts(at):
+def test_each_press_on_a_link_that_is_rendered_anew_counts(at):
     feng = at(lambda house: ("feng", "/calendar/month/2027/1"))
     feng.twice("a.turn-to >> nth=1")
     assert "/2027/3" in feng.page.url

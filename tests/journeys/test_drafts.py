@@ -87,7 +87,7 @@ def test_saving_attendance_leaves_no_draft_even_if_the_suggestions_change(walker
     feng.open("/").comes_true(NONE)
 
 
-def test_text_typed_during_submission_is_kept_when_the_form_is_redrawn(walker):
+def test_text_typed_during_submission_is_kept_when_the_form_is_rerendered(walker):
     feng = walker("feng").open("/members/enrol/4")
     held = []
     feng.page.route("**/members/enrol/4", lambda route: held.append(route), times=1)

@@ -5,7 +5,7 @@ For a page, letters twice as large are a screen half as wide: each is opened onc
 
 from playwright.sync_api import expect
 
-from tests.journeys.browser_user import DRAW, PHONE, measures
+from tests.journeys.browser_user import PHONE, RENDER, measures
 from tests.journeys.judging import begin, prepare
 from tests.meetings.ready import ready
 from xiqiao.core.db import db
@@ -86,7 +86,7 @@ def test_pages_stay_readable_and_usable_with_a_large_font(walker, house):
     for login, path in [(login, path) for login, paths in PAGES.items() for path in paths]:
         if login:
             person.enter(login)
-        frame.evaluate(DRAW, path.format(record=record))
+        frame.evaluate(RENDER, path.format(record=record))
         expect(frame.locator("[data-queue-line]:empty")).to_have_count(0)  # a sheet says that all is saved
         for look, found in zip(looks, frame.evaluate(f"looks => looks.map({TROUBLES})", looks), strict=True):
             troubles += [f"{path} as {login}, {look}: {each}" for each in found]

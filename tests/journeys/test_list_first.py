@@ -46,7 +46,7 @@ def test_list_pages_show_at_least_four_rows_on_a_phone_without_scrolling(walker,
         db.session.commit()
     person, wrong = walker(size=PHONE).open("/sign-in"), []
     for login, path in [(login, path) for login, paths in LISTS.items() for path in paths]:
-        person.enter(login).draw(path)
+        person.enter(login).render(path)
         for look in ("", "large"):
             seen = person.page.evaluate(FIRST_SCREEN, look)
             enough = 4 if look or seen["height"] >= 80 else 5  # large letters, or rows of three lines

@@ -185,7 +185,7 @@ def test_pages_that_are_too_large_are_named_and_do_not_block_the_next_choice(wal
 
 
 def test_enter_in_a_caption_takes_its_turn_after_an_upload(walker, house):
-    """The second caption is the value with which the field was drawn."""
+    """The second caption is the value with which the field was rendered."""
     feng = opened(walker, house, places.photographs)
     for number, caption in enumerate(("会场", "")):
         with house.late("/photographs") as is_stored:
@@ -218,7 +218,7 @@ def test_turn_ends_when_an_upload_replaces_the_form_that_is_saving(walker, house
     assert (house.ask(CAPTIONS), house.ask(select(Meeting.chair_name))) == (["会场", ""], ["温家兴"])
 
 
-def test_turn_ends_and_the_form_works_again_when_drawing_a_response_throws(walker, house):
+def test_turn_ends_and_the_form_works_again_when_rendering_a_response_throws(walker, house):
     feng = opened(walker, house, places.photographs)
     feng.forgiven = ("broken swap", "htmx:")
     break_once = """() => document.addEventListener('htmx:beforeSwap', ({ detail }) => {

@@ -125,8 +125,8 @@ def test_toolbars_do_not_cover_fields_while_the_phone_keyboard_is_open(walker, g
 def test_chosen_mark_and_current_tab_are_visible_in_forced_colours(gu):
     gu.page.emulate_media(forced_colors="active")
     gu.page.locator("fieldset.score-card label", has_text="不扣").first.click()
-    drawn = "label => getComputedStyle(label, '::after').content"
-    assert gu.page.locator(".one-tap input:checked + label").first.evaluate(drawn).startswith('"✓"')
+    rendered = "label => getComputedStyle(label, '::after').content"
+    assert gu.page.locator(".one-tap input:checked + label").first.evaluate(rendered).startswith('"✓"')
     gu.open("/calendar")
     edges = gu.page.locator(".tabs a").evaluate_all(
         "tabs => tabs.map(tab => [tab.hasAttribute('aria-current'), getComputedStyle(tab).borderBottomColor])"

@@ -159,7 +159,7 @@ def switch(is_on):
     """Open or close the public form."""
     lin = account("lin")
     seen = db.session.scalar(select(func.max(RuleRow.id))) or 0
-    change_rule(PUBLIC_FORM, is_on, today(), source="镇办会议", reason="试运行", drawn_from=seen, by=lin, at=now())
+    change_rule(PUBLIC_FORM, is_on, today(), source="镇办会议", reason="试运行", version=seen, by=lin, at=now())
 
 
 def code_of(name="东一经济社党群服务站"):

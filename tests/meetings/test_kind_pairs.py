@@ -108,7 +108,7 @@ def test_final_record_that_is_corrected_to_a_pair_with_another_circle_gets_its_r
         meeting = made_final(begun([first_key], cell))
         reopen(meeting, "类别漏了")
         outline = replace(stored_outline(meeting), kinds=kinds_of(*keys))
-        change_facts(meeting, outline, drawn_from=meeting.sitting.version, by=None, at=now())
+        change_facts(meeting, outline, version=meeting.sitting.version, by=None, at=now())
         meeting.state, meeting.finalised_at = MeetingState.FINAL, now()
         check_record(meeting, keys, cell)
         db.session.rollback()

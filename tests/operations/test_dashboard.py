@@ -183,7 +183,7 @@ def test_auditor_is_told_of_tampering_but_not_of_other_errors(app, alarm):
 def test_each_kind_of_tampering_leads_the_auditors_dashboard_after_a_night(visitor, in_db):
     with in_db:
         version_id = finalised("东一").versions[0].id
-        file = store_unlogged(Inspected(b"as it was drawn", DOCX, None, None), "record.docx", by=None, at=now())
+        file = store_unlogged(Inspected(b"as it was rendered", DOCX, None, None), "record.docx", by=None, at=now())
         document = FinalDocument(version_id=version_id, is_whole=True, file_id=file.id, sha256=file.digest)
         document.drawn_at = now()
         db.session.add(document)

@@ -25,7 +25,7 @@ def group_of(branch_, short="第一小组"):
 
 
 def change(place, **changes):
-    edit_unit(place, **{"since": None, "basis": "", "drawn_from": place.version, **changes}, by=account("lin"))
+    edit_unit(place, **{"since": None, "basis": "", "version": place.version, **changes}, by=account("lin"))
 
 
 def move(place, parent, since=None):

@@ -23,7 +23,7 @@ def arranged(village="樵东村", names=("陈立民",)):
         "content": "",
         "contact": "周小敏",
         "contact_phone": "13800001002",
-        "drawn_from": max((series.id for series in arrangements(unit(village))), default=0),
+        "version": max((series.id for series in arrangements(unit(village))), default=0),
     }
     return arrange(
         unit(village), [member(name) for name in names], **values, by=account("zhou"), at=now(), today=today()
@@ -31,7 +31,7 @@ def arranged(village="樵东村", names=("陈立民",)):
 
 
 def heard(village="樵东村", by="chen", note=HEARD):
-    return write_visit(unit(village), None, note, today(), drawn_from=None, by=account(by))
+    return write_visit(unit(village), None, note, today(), version=None, by=account(by))
 
 
 def themed():

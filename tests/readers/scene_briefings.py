@@ -35,7 +35,7 @@ def scored_round(year, place_names, third_judge, reason=""):
     accounts = [person("gu"), person("judge5"), third_judge]
     round_id = begin_round(planned, places=places, accounts=accounts, guests=(), **office()).id
     hand_in(reason=reason)
-    advance(loaded(round_id), drawn_from=loaded(round_id).version, **office())
+    advance(loaded(round_id), version=loaded(round_id).version, **office())
     return loaded(round_id)
 
 

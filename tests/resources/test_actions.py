@@ -28,16 +28,16 @@ def room(short="东一", **more):
 
 
 def change(resource, **values):
-    edit_resource(resource, values, drawn_from=resource.version, by=None)
+    edit_resource(resource, values, version=resource.version, by=None)
 
 
 def shut(resource, days=0):
     with current_app.test_request_context():  # planned events are named with their addresses
-        close(resource, on=soon(days), reason="维修", drawn_from=resource.version, today=today(), by=None)
+        close(resource, on=soon(days), reason="维修", version=resource.version, today=today(), by=None)
 
 
 def opened_again(resource):
-    reopen(resource, drawn_from=resource.version, by=None)
+    reopen(resource, version=resource.version, by=None)
 
 
 def test_every_place_attribute_has_a_label_a_form_field_and_an_import_column():
@@ -83,7 +83,7 @@ def test_closing_date_of_a_place_must_lie_between_its_opening_and_a_year_ahead(c
         assert "启用日期晚于停用日期。" in refusal(change, hall, opened_on=soon(days + 1))
         change(hall, opened_on=soon(5))
         with pytest.raises(VersionConflict):
-            reopen(hall, drawn_from=1, by=None)
+            reopen(hall, version=1, by=None)
         opened_again(hall)
     assert "没有停用" in refusal(opened_again, hall)
     assert hall.version == 5

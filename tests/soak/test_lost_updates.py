@@ -73,16 +73,16 @@ def test_concurrent_processes_do_not_lose_updates(app, amount, tmp_path):
 
 
 def edit_with_version(app, times, go):
-    """As two people with the same form: an edit counts only if nobody saved since it was drawn."""
+    """As two people with the same form: an edit counts only if nobody saved since it was rendered."""
     go.wait(PATIENCE)
     outcomes = Counter()
     for _ in range(times):
         with app.app_context():
-            drawn_from = db.session.get_one(Suggestion, 1).version
+            version = db.session.get_one(Suggestion, 1).version
             db.session.rollback()
             try:
                 suggestion = db.session.get_one(Suggestion, 1)
-                suggestion.give_answer("好的", drawn_from=drawn_from, by=account("lin"), at=now())
+                suggestion.give_answer("好的", version=version, by=account("lin"), at=now())
                 db.session.commit()
                 outcomes["saved"] += 1
             except VersionConflict:

@@ -22,7 +22,7 @@ class SeveralBroken(RuleBroken):
 
 
 class VersionConflict(RuleBroken):
-    """Error for a form whose record was changed by somebody else after the form was drawn."""
+    """Error for a form whose record was changed by somebody else after the form was rendered."""
 
     def __init__(self) -> None:
         super().__init__("有人在您打开页面之后改过，这次没有办。请看清现在的情况再办。")

@@ -28,7 +28,7 @@ def make_resources(accounts: dict[str, Account], today: date) -> None:
         under_repair,
         on=today - timedelta(days=30),
         reason="房屋维修，活动改在党群服务中心",
-        drawn_from=under_repair.version,
+        version=under_repair.version,
         today=today,
         by=by,
     )

@@ -1,4 +1,4 @@
-"""Blocks of an official paper, from which its page, print and Word file are drawn.
+"""Blocks of an official paper, from which its page, print and Word file are rendered.
 
 A feature describes its papers in these blocks. `templates/papers/_blocks.html` and `documents/word.py` decide
 how they look.

@@ -1,6 +1,6 @@
 """Word files as offices write them: A4 with the margins, fonts and line pitch of GB/T 9704 (fonts are only named).
 
-`word_of` draws the blocks of `documents/blocks.py`.
+`word_of` renders the blocks of `documents/blocks.py`.
 """
 
 import gc
@@ -95,7 +95,7 @@ def word_of(papers: Sequence[blocks.Paper]) -> bytes:
 
     The `mark` of the first paper is printed on all pages.
     """
-    content = _drawn(papers).content()
+    content = _rendered(papers).content()
     free_pictures(content)
     return content
 
@@ -111,7 +111,7 @@ def free_pictures(content: bytes) -> None:
         gc.collect()
 
 
-def _drawn(papers: Sequence[blocks.Paper]) -> "WordFile":
+def _rendered(papers: Sequence[blocks.Paper]) -> "WordFile":
     layout = _layout_for(papers)
     file = WordFile(layout)
     if layout is not SLIPS:
@@ -120,7 +120,7 @@ def _drawn(papers: Sequence[blocks.Paper]) -> "WordFile":
         file.add_header(papers[0].mark)
     for number, paper in enumerate(papers):
         for copy in range(paper.copies):
-            file.draw(paper, is_next=number > 0 and not copy, is_copy=copy > 0)
+            file.render(paper, is_next=number > 0 and not copy, is_copy=copy > 0)
     return file
 
 
@@ -141,7 +141,7 @@ class WordFile:
     def __init__(self, layout: PageLayout = LETTER) -> None:
         self.document = Document(io.BytesIO(_empty_file()))
         self.layout = layout
-        #: Whether the paper that is being drawn is somebody's own text.
+        #: Whether the paper that is being rendered is somebody's own text.
         self._is_own_text = False
         section = self.document.sections[0]
         section.orientation = WD_ORIENT.LANDSCAPE if layout is LANDSCAPE else WD_ORIENT.PORTRAIT
@@ -158,8 +158,8 @@ class WordFile:
         """Return the width of that many characters of the text."""
         return Pt(count * FOURTH) if self._is_own_text else characters(count)
 
-    def draw(self, paper: blocks.Paper, *, is_next: bool = False, is_copy: bool = False) -> None:
-        """Draw the title and all blocks.
+    def render(self, paper: blocks.Paper, *, is_next: bool = False, is_copy: bool = False) -> None:
+        """Render the title and all blocks.
 
         With `is_next` the paper begins a new page. With `is_copy` it is kept in one piece, below a line to cut.
         """
@@ -267,7 +267,7 @@ class WordFile:
         """Add author and date at the right, as GB/T 9704-2012 §7.3.5.2 asks.
 
         The date begins two characters right of the author, and the longer of them ends two characters from the edge.
-        Indents are measured from the left; a figure is a quarter of a character wider on each side, as Word draws it.
+        Indents are measured from the left; a figure is a quarter of a character wider on each side, as Word renders it.
 
         The width of text from a template is not known; it is aligned at the right.
         """

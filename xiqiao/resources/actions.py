@@ -43,12 +43,12 @@ def add_resource(resource: T, *, by: Person | None) -> T:
     return resource
 
 
-def edit_resource(resource: Resource, values: Mapping[str, Any], *, drawn_from: int | None, by: Person | None) -> None:
+def edit_resource(resource: Resource, values: Mapping[str, Any], *, version: int | None, by: Person | None) -> None:
     """Change attributes of a resource.
 
     Raises VersionConflict, and RuleBroken as `add_resource` does, or if a place would open after its closing.
     """
-    resource.check_version(drawn_from)
+    resource.check_version(version)
     name = values.get("name", resource.name)
     unit = values.get("unit", _unit_of(resource))
     is_renamed_or_moved = name != resource.name or unit != _unit_of(resource)
@@ -118,12 +118,12 @@ def _check_name_and_unit(resource: Resource, *, name: str, unit: Unit | None) ->
         raise RuleBroken(f"{unit_name}已有叫这个名字的{kind_label}{advice}。确是另一个的，请在名称后注明。", "name")
 
 
-def close(resource: Resource, *, on: date, reason: str, drawn_from: int | None, today: date, by: Person | None) -> None:
+def close(resource: Resource, *, on: date, reason: str, version: int | None, today: date, by: Person | None) -> None:
     """Close (停用) a resource, with `on` as its last day of use. `today` limits how far ahead that may be.
 
     Raises VersionConflict, and RuleBroken for an impossible day or while later events need the resource.
     """
-    resource.check_version(drawn_from)
+    resource.check_version(version)
     if resource.closed_on:
         raise RuleBroken(f"{resource.name}已经停用了。")
     if on > today + CLOSED_AHEAD:
@@ -141,9 +141,9 @@ def close(resource: Resource, *, on: date, reason: str, drawn_from: int | None, 
     )
 
 
-def reopen(resource: Resource, *, drawn_from: int | None, by: Person | None) -> None:
+def reopen(resource: Resource, *, version: int | None, by: Person | None) -> None:
     """Put a closed resource back into use. Raises VersionConflict, RuleBroken."""
-    resource.check_version(drawn_from)
+    resource.check_version(version)
     if resource.closed_on is None:
         raise RuleBroken(f"{resource.name}没有停用。")
     if isinstance(resource, Place | Lecturer) and resource.unit.ended_on:

@@ -60,4 +60,4 @@ class ResourcesImporter(ModelImporter):
         return add_resource(self.model(**self.attribute_values(plan["new"])), by=confirmed.by)
 
     def correct(self, resource: Any, values: dict[str, Any], confirmed: Confirmed) -> None:
-        edit_resource(resource, self.attribute_values(values), drawn_from=resource.version, by=confirmed.by)
+        edit_resource(resource, self.attribute_values(values), version=resource.version, by=confirmed.by)

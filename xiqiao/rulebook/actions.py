@@ -20,15 +20,15 @@ def change_rule(
     *,
     source: str,
     reason: str,
-    drawn_from: int,
+    version: int,
     by: Person | None,
     at: datetime,
 ) -> RuleRow:
     """Store a new value or source of a rule. Raises RuleBroken if nothing would change.
 
-    Raises VersionConflict unless `drawn_from` is still the rule's `last_row_id`.
+    Raises VersionConflict unless `version` is still the rule's `last_row_id`.
     """
-    if drawn_from != last_row_id(definition):
+    if version != last_row_id(definition):
         raise VersionConflict
     old_setting = setting_in_force(definition, valid_from)
     if (old_setting.value, old_setting.source) == (value, source):

@@ -4,8 +4,8 @@
 
   const xiqiao = window.xiqiao;
   const all = xiqiao.scoreCard.all;
-  /* Markup and cards with which the folds of each sheet were drawn, so that a refresh without news closes none. */
-  const drawnFrom = new WeakMap();
+  /* Markup and cards with which the folds of each sheet were rendered, so that a refresh without news closes none. */
+  const renderedFrom = new WeakMap();
 
   const removeFold = fold => {
     const rule = fold.querySelector('.rule > span');
@@ -13,12 +13,12 @@
     else fold.remove();
   };
 
-  /* Draw the folds from the list of stations. A station that has left the list loses them. */
+  /* Render the folds from the list of stations. A station that has left the list loses them. */
   xiqiao.drawBriefing = (day, sheet) => {
     const parts = day.querySelector(`[data-briefing-of="${sheet.dataset.sheetOf}"]`);
     const markup = parts ? parts.innerHTML + all(sheet, '[data-card]').map(card => card.id).join() : '';
-    if (drawnFrom.get(sheet) === markup) return;
-    drawnFrom.set(sheet, markup);
+    if (renderedFrom.get(sheet) === markup) return;
+    renderedFrom.set(sheet, markup);
     all(sheet, '.briefing').forEach(removeFold);
     if (!parts) return;
     const copyOf = selector => {

@@ -30,7 +30,7 @@ def points():
 )
 def test_office_can_choose_old_or_new_system_figures_when_it_closes_scoring(lin, in_db, choice, expected):
     with in_db:
-        correct_mark(loaded_station(2), indicator(loaded(1), "5"), "12", reason="纸质记录", drawn_from=1, **office())
+        correct_mark(loaded_station(2), indicator(loaded(1), "5"), "12", reason="纸质记录", version=1, **office())
     old_page = lin.open(ROUND)
     FIGURES.update({"东一": (12, 12, ()), "东二": (0, 12, ()), "西一": (3, 12, ())})
     changes = "东一服务站“三会一课”：6/12 变为 12/12，10 分变为 20 分。"

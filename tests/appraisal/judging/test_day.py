@@ -52,8 +52,8 @@ def token(judge):
         return token_for(judge_id=1, station_id=1)
 
 
-def send(judge, number, entry, drawn=0):
-    return judge.post(f"/sheets/1/marks/{number}", entry=entry, drawn_from=drawn, token=token(judge), attempt="a")
+def send(judge, number, entry, version=0):
+    return judge.post(f"/sheets/1/marks/{number}", entry=entry, drawn_from=version, token=token(judge), attempt="a")
 
 
 def send_sheet(judge, seen=SEEN):
@@ -146,15 +146,15 @@ def test_day_page_is_cacheable_only_for_the_judges_offline_copy(visitor):
 def test_removal_of_a_mark_is_synced_to_the_other_phones_of_the_judge(visitor, in_db):
     judge = visitor(A)
     send(judge, "2", "A")
-    back = send(judge, "2", "", drawn=1)
+    back = send(judge, "2", "", version=1)
     assert (back.status, back.response.json["entry"], back.response.json["number"]) == (200, "", 2)
-    assert send(judge, "2", "", drawn=1).response.json["number"] == 2, "sent twice it is once"
-    assert send(judge, "2", "B", drawn=1).status == 409, "another phone has not heard of it"
+    assert send(judge, "2", "", version=1).response.json["number"] == 2, "sent twice it is once"
+    assert send(judge, "2", "B", version=1).status == 409, "another phone has not heard of it"
     marks = judge.client.get("/sheets/day/marks").json["marks"]
     assert [(mark["entry"], mark["number"]) for mark in marks] == [("", 2)]
     assert visitor("judge-b").client.get("/sheets/day/marks").json["marks"] == []
     assert in_db(lambda: current_marks(1)) == {}
-    assert send(judge, "2", "B", drawn=2).response.json["number"] == 3
+    assert send(judge, "2", "B", version=2).response.json["number"] == 3
 
 
 class TestHandingIn:
@@ -181,7 +181,7 @@ class TestHandingIn:
         assert not told(judge.open("/sheets/day"), 1)["mends"]
 
     def test_sheet_submission_is_refused_if_a_mark_was_changed_on_another_phone(self, judge):
-        send(judge, "2", "B", drawn=1)
+        send(judge, "2", "B", version=1)
         answer = send_sheet(judge)
         assert answer.status == 409
         assert "在别处改过" in answer.response.json["refusal"]
@@ -190,7 +190,7 @@ class TestHandingIn:
     def test_form_submission_is_refused_if_a_mark_changed_since_it_was_shown(self, judge):
         path = "/sheets/1/submission"
         page = judge.open(path)
-        send(judge, "3", "0", drawn=1)
+        send(judge, "3", "0", version=1)
         judge.submit(page, path, status=422)
         judge.fill_in(path)
 

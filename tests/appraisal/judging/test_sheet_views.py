@@ -78,7 +78,7 @@ class TestTheSheet:
     def test_stale_score_sheet_is_refused_and_shows_the_typed_and_the_saved_mark(self, app, sheet_page):
         judge, path, page = sheet_page
         judge.fill_in(path, **fields({"3": "20"}))
-        judge.submit(page, path, status=303)  # what was left as it was drawn overwrites nothing
+        judge.submit(page, path, status=303)  # what was left as it was rendered overwrites nothing
         answer = judge.submit(page, path, **fields({"3": "25", "2": "A"}), status=409)
         assert "您填的：25" in answer
         assert "已保存的：20" in answer
@@ -126,8 +126,8 @@ class TestOneMark:
 
     def test_saving_a_stale_mark_gives_409_with_the_stored_mark(self, sheet_page):
         assert send(sheet_page, "3", drawn_from="1").json["stored"]["number"] == 0
-        for drawn_from in ("0", "0", "1"):  # sent again or unchanged, it is one mark
-            assert send(sheet_page, "3", drawn_from=drawn_from, attempt="123").json["number"] == 1
+        for version in ("0", "0", "1"):  # sent again or unchanged, it is one mark
+            assert send(sheet_page, "3", drawn_from=version, attempt="123").json["number"] == 1
         answer = send(sheet_page, "3", entry="25", attempt="456")
         assert answer.status_code == 409
         assert (answer.json["stored"]["entry"], answer.json["stored"]["attempt"]) == ("20", "123")

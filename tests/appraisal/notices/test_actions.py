@@ -210,6 +210,6 @@ def test_published_pages_escape_html_in_names(context):
     db.session.flush()
     round_, _ = together(round_, [first])
     signed(round_)
-    advance(round_, drawn_from=round_.version, **office())
+    advance(round_, version=round_.version, **office())
     for kind, station_id in ((PublicationKind.NOTICE, None), (PublicationKind.DERIVATION, first.id)):
         assert "<script>" not in read_stored(latest_publication(round_.id, kind, station_id).file)

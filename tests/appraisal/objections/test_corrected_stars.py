@@ -53,7 +53,7 @@ def test_dashboard_reports_a_changed_star_only_if_it_changed_after_signing(in_db
     in_db(short_round)
     in_db(hand_in)
     with in_db:
-        advance(loaded(1), drawn_from=loaded(1).version, **office())
+        advance(loaded(1), version=loaded(1).version, **office())
         decide(3)
         decide(5)
         sign_list(loaded(1), today(), **office())

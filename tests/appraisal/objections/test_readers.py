@@ -73,7 +73,7 @@ def announce_decided():
     round_ = loaded(1)
     decide_as_computed(round_, [loaded_station(2), loaded_station(3)], minute="纪要3号", **office())
     signed(round_)
-    advance(round_, drawn_from=round_.version, **office())
+    advance(round_, version=round_.version, **office())
 
 
 def test_forgetting_an_objector_keeps_the_name_of_a_namesake_who_answered(visitor, notice_up, in_db):

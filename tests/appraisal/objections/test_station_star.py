@@ -28,8 +28,8 @@ def test_comment_on_a_perfect_mark_is_not_listed_as_a_reason_for_deduction(conte
     for login, entry in zip(JUDGES, ("0", "1", "0"), strict=False):
         sheet = filled(round_, station, login, {"1": entry})
         if entry == "0":
-            enter_mark(sheet, first, MarkEntry("0", "缺标识", drawn_from=1), **office(login))
-        submit_sheet(sheet, drawn_from=sheet.version, **office(login))
+            enter_mark(sheet, first, MarkEntry("0", "缺标识", version=1), **office(login))
+        submit_sheet(sheet, version=sheet.version, **office(login))
     letters = [judge.letter for judge in round_.judges]
     assert reasons_of(SimpleNamespace(made_at=now()), station.id, letters) == {first.id: ["现场看到"]}
     assert not reasons_of(SimpleNamespace(made_at=round_.made_at), station.id, letters), "of earlier results"

@@ -124,7 +124,7 @@ class TestAJudgeWhoWasDismissedByMistake:
         judge = dismissed(round_, "judge-b")
         assert [seats.judges for seats in seats_of(round_, [first, second]).values()] == [5, 4], "what was handed in"
         reinstate_judge(judge, "点错了人", **office())
-        submit_sheet(draft, drawn_from=draft.version, **office("judge-b"))
+        submit_sheet(draft, version=draft.version, **office("judge-b"))
         assert [seats.judges for seats in seats_of(round_, [first, second]).values()] == [5, 5]
         with refused("还在评审组里"):
             reinstate_judge(judge, "再来", **office())

@@ -78,7 +78,7 @@ class TestRecusals:
         db.session.add(Post(unit_id=west.id, member_id=member.id, since=today(), kind=PostKind.COMMITTEE_MEMBER))
         hours = {"weekday": 1, "starts_minute": 900, "ends_minute": 1110}
         words = {"place_words": "村委会", "content": "", "contact": "", "contact_phone": ""}
-        series = arrange(unit("樵园社区"), [member], **hours, **words, drawn_from=0, today=today(), **office())
+        series = arrange(unit("樵园社区"), [member], **hours, **words, version=0, today=today(), **office())
         day = timedelta(days=1)
         for series.since, series.until, count in (
             (today() - day, today() - day, 2),
@@ -104,7 +104,7 @@ class TestRecusals:
         hours = {"weekday": 1, "starts_minute": 900, "ends_minute": 1110}
         words = {"place_words": "村委会", "content": "", "contact": "", "contact_phone": ""}
         namesake = enrol("陈志华", birth="1950-03")
-        arrange(unit("樵园社区"), [namesake], **hours, **words, drawn_from=0, today=today(), **office())
+        arrange(unit("樵园社区"), [namesake], **hours, **words, version=0, today=today(), **office())
         assert [relation.reason for relation in relations_of([judge], today())[judge.id]] == ["组织关系在机关一支部"]
 
     def test_recusal_excludes_an_already_submitted_sheet(self, context):

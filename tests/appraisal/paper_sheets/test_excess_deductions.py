@@ -59,6 +59,6 @@ def test_stored_mark_keeps_its_points_when_its_reason_changes(in_db):
         round_, (station,) = at_hand(1, [1])
         with unchecked_deductions():
             sheet = filled(round_, station, B, {"1": "35"})
-        mark = enter_mark(sheet, indicator(round_, "1"), MarkEntry("35", "都没有", drawn_from=1), **office(B))
-        submit_sheet(sheet, drawn_from=sheet.version, **office(B))
+        mark = enter_mark(sheet, indicator(round_, "1"), MarkEntry("35", "都没有", version=1), **office(B))
+        submit_sheet(sheet, version=sheet.version, **office(B))
         assert (mark.entry, mark.points, mark.reason, sheet.is_draft) == ("35", 0, "都没有", False)

@@ -98,8 +98,8 @@ def test_round_that_began_without_the_rule_keeps_two_typists(visitor, in_db):
     zhou = visitor("zhou")
     assert "合计" not in zhou.open(PRINT)
     assert "评委写的合计" not in zhou.open(path)
-    drawn = {f"m{number}-drawn": "0" for number in FULL}
-    zhou.post(path, status=303, number="1", total="81.7", **drawn, **FORM)
+    versions = {f"m{number}-drawn": "0" for number in FULL}
+    zhou.post(path, status=303, number="1", total="81.7", **versions, **FORM)
     assert in_db(lambda: (len(paper().copies), paper().is_submitted)) == (1, False)
 
 

@@ -35,14 +35,14 @@ class TestASample:
         sample = written(round_)
         texts, key = texts_of(sample), indicator(round_, "3").id
         for part, state in (("name", (1, 0)), (f"entry_{key}", (2, 1)), (f"text_{key}", (3, 1))):
-            edit_sample(sample, texts | {part: "", "name": sample.name}, drawn_from=sample.version, **office())
+            edit_sample(sample, texts | {part: "", "name": sample.name}, version=sample.version, **office())
             assert (sample.version, sample.lacking, sample.text) == (*state, "总的情况")
         later = office(at=sample.edited_at + timedelta(hours=1))
-        edit_sample(sample, texts, drawn_from=3, **later)
+        edit_sample(sample, texts, version=3, **later)
         assert sample.edited_at == later["at"], "judges who tried it before are told"
         round_.stage = Stage.DELIBERATING
         for action in (
-            lambda: edit_sample(sample, texts, drawn_from=4, **office()),
+            lambda: edit_sample(sample, texts, version=4, **office()),
             lambda: remove_sample(sample, by=person("lin")),
         ):
             with refused("试评已经结束"):

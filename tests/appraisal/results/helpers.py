@@ -111,7 +111,7 @@ def announced(points=None, days=None, **more) -> tuple[Round, list[Station]]:
     round_, stations = decided(points, **more)
     round_.days = days or round_.days
     signed(round_)
-    advance(round_, drawn_from=round_.version, **office())
+    advance(round_, version=round_.version, **office())
     db.session.commit()
     return together(round_, stations)
 
@@ -141,7 +141,7 @@ def conclude(round_: Round) -> None:
     """Go from the 公示 to the 定级, three weeks later."""
     at = now() + timedelta(days=21)
     signed(round_, at)
-    advance(round_, drawn_from=round_.version, **office(at=at))
+    advance(round_, version=round_.version, **office(at=at))
 
 
 def text_of(paper: File) -> str:
@@ -179,7 +179,7 @@ def survey_corrected(station_id: int = 1) -> None:
     """Correct indicator 4: nobody was satisfied."""
     station = loaded_station(station_id)
     item = indicator(station.round, "4")
-    correct_mark(station, item, "0,0", reason="答卷有假", minute=MINUTE, second_name="周小敏", drawn_from=1, **office())
+    correct_mark(station, item, "0,0", reason="答卷有假", minute=MINUTE, second_name="周小敏", version=1, **office())
 
 
 def sheet_of(station: Station, login: str) -> ScoreSheet:
@@ -190,16 +190,16 @@ def marked_again(login: str, entry: str = "30", reason: str = "") -> None:
     """Let the judge hand in the returned sheet of station 1, with this entry for indicator 3."""
     sheet = sheet_of(loaded_station(1), login)
     enter_mark(sheet, indicator(loaded(1), "3"), MarkEntry(entry, reason, 1), **office(login))
-    submit_sheet(sheet, drawn_from=sheet.version, **office(login))
+    submit_sheet(sheet, version=sheet.version, **office(login))
 
 
 def answered(objection: Objection, state=ObjectionState.UPHELD, by="lin") -> None:
     """Answer an objection. If it is upheld, it changes the results."""
-    answer_objection(objection, state, "办了活动", changes_results=True, drawn_from=objection.version, **office(by))
+    answer_objection(objection, state, "办了活动", changes_results=True, version=objection.version, **office(by))
 
 
 def answer_corrected(objection: Objection, state=ObjectionState.DISMISSED, reply="没有活动") -> None:
-    correct_answer(objection, state, reply, "写错", changes_results=True, drawn_from=objection.version, **office())
+    correct_answer(objection, state, reply, "写错", changes_results=True, version=objection.version, **office())
 
 
 def upheld(round_id, number="3", by="lin", station=1) -> Objection:
@@ -225,7 +225,7 @@ def change(station: Station, kind, after=0, **more):
     """Enter a change of a star, `after` days after the 定级."""
     facts = {"since": DECIDED + timedelta(days=after), "reason": "年度复核", "minute": MINUTE, **more}
     at = now() + timedelta(days=21 + after)
-    return change_star(station, kind, **facts, drawn_from=present_record(station).version, **office(at=at))
+    return change_star(station, kind, **facts, version=present_record(station).version, **office(at=at))
 
 
 def settled(station: Station, kind, **more) -> None:

@@ -34,7 +34,7 @@ def test_there_is_no_plot_without_scores_or_thresholds():
     assert score_dots([D(90)], RoundRules(STARS, basis=Basis.QUOTA)) is None
 
 
-def test_results_page_draws_an_unnamed_dot_for_each_score_only_for_readers_of_all_scores(visitor, in_db):
+def test_results_page_renders_an_unnamed_dot_for_each_score_only_for_readers_of_all_scores(visitor, in_db):
     in_db(closed)
     page = visitor("lin").open("/rounds/1/results")
     figure = page.html.partition('<figure class="score-dots">')[2].partition("</figure>")[0]

@@ -51,7 +51,7 @@ RECOUNT = ROOT / "tools/recount.py"
 def rubric_imported() -> RubricVersion:
     draft = draft_received()
     lines = [answered_draft(line, list(registered_sources())).as_stored for line in draft.lines]
-    name = finish_draft(draft, lines, drawn_from=draft.version, **office()).name
+    name = finish_draft(draft, lines, version=draft.version, **office()).name
     db.session.commit()
     return rubric_made(name=name)
 
@@ -73,7 +73,7 @@ def test_whole_round_runs_from_rubric_import_to_plaque_list_and_recount(context,
     round_, stations = at_hand(round_.id, keys)
     decide_as_computed(round_, stations, minute="纪要〔2026〕3号", **office())
     signed(round_)
-    advance(round_, drawn_from=round_.version, **office())
+    advance(round_, version=round_.version, **office())
     conclude(round_)
     db.session.commit()
 
@@ -95,4 +95,4 @@ def score(round_, station, login, strictness):
     for number, indicator in enumerate(indicators_to_mark(station.id)):
         mark = entry_for(indicator, strictness if number % 3 else 0, number)
         enter_mark(sheet, indicator, mark, **office(login))
-    submit_sheet(sheet, drawn_from=sheet.version, **office(login))
+    submit_sheet(sheet, version=sheet.version, **office(login))

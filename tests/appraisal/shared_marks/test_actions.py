@@ -88,9 +88,9 @@ class TestAFigure:
 
     def test_concurrent_correction_of_a_figure_shows_both_values(self, figure, visitor):
         lin = visitor("lin")
-        drawn = lin.open(CORRECTION)
+        rendered = lin.open(CORRECTION)
         visitor("judge-b").fill_in(CORRECTION, **{"m5-entry": "18.37", "m5-reason": "漏录两次"})
-        answer = lin.submit(drawn, CORRECTION, **FULL_POINTS, status=409)
+        answer = lin.submit(rendered, CORRECTION, **FULL_POINTS, status=409)
         assert "漏录两次" in answer
         assert 'value="20"' in answer
         lin.submit(answer, CORRECTION, status=303)
@@ -100,7 +100,7 @@ class TestAFigure:
         recused(round_, station, "judge-b")
         for login, refusal in (("judge-b", "回避"), ("lin", "没有系统数据")):
             with refused(refusal):
-                correct_mark(station, indicator(round_, "5"), "20", reason="记录齐全", drawn_from=1, **office(login))
+                correct_mark(station, indicator(round_, "5"), "20", reason="记录齐全", version=1, **office(login))
 
 
 class TestACollectedMark:
@@ -141,7 +141,7 @@ class TestACollectedMark:
         set_committed_value(item, "gathering", Gathering.COLLECTED)
         collect_mark(station, item, "3", second_name="周小敏", **office())
         with refused("0.5 分一档"):
-            correct_mark(station, item, "3.37", reason="录错了", second_name="周小敏", drawn_from=1, **office())
+            correct_mark(station, item, "3.37", reason="录错了", second_name="周小敏", version=1, **office())
 
 
 def test_office_can_correct_a_shared_mark_after_closing_and_then_recompute(in_db, visitor):

@@ -50,7 +50,7 @@ def applies_again(station, logins):
 def complete(station, login):
     sheet = sheet_of(station, login)
     enter_mark(sheet, indicator(station.round, "2"), MarkEntry("A"), **office(login))
-    submit_sheet(sheet, drawn_from=sheet.version, **office(login))
+    submit_sheet(sheet, version=sheet.version, **office(login))
 
 
 def test_reopening_cannot_be_undone_if_the_original_sheet_is_now_incomplete(station):

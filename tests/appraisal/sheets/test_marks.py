@@ -72,7 +72,7 @@ class TestASheet:
 class TestAMark:
     def test_mark_can_be_cleared_even_before_it_has_reached_the_server(self, sheet):
         enter(sheet, "3", "20")
-        enter(sheet, "3", "", drawn_from=1, reason="长" * 301)
+        enter(sheet, "3", "", version=1, reason="长" * 301)
         assert [card.mark for card in cards_of(sheet)] == [None] * 5
         assert enter(sheet, "2", "", overtakes=True).number == 1
         assert enter(sheet, "5", "", attempt="a").number == 1
@@ -106,7 +106,7 @@ class TestAMark:
 
     def test_sheet_reopened_for_one_indicator_refuses_marks_for_the_others(self, station, handed_in):
         sheet = reopen_sheet(handed_in, "异议", only=indicator(station.round, "3"), **office())
-        entries = {1: MarkEntry("1", "门牌", 1), 3: MarkEntry("30", drawn_from=1)}
+        entries = {1: MarkEntry("1", "门牌", 1), 3: MarkEntry("30", version=1)}
         assert list(save_entries(sheet, entries, is_form=False, **office(A))) == [1]
         assert [mark.number for mark in current_marks(sheet.id).values()] == [1] * 4
 
@@ -115,7 +115,7 @@ def test_sheet_cannot_be_submitted_for_the_first_time_after_scoring_ends(station
     for stage in (Stage.DELIBERATING, Stage.STOPPED):
         station.round.stage = stage
         with refused("现在不能打分"):
-            submit_sheet(sheet, drawn_from=sheet.version, **office(A))
+            submit_sheet(sheet, version=sheet.version, **office(A))
 
 
 class TestWithdrawingAndReturning:
@@ -136,8 +136,8 @@ class TestWithdrawingAndReturning:
             with refused("只能退回已经提交的"):
                 reopen_sheet(stale, "再退", **office())
         with refused("不能再改"):
-            submit_sheet(sheet, drawn_from=sheet.version, **office(A))
-        submit_sheet(again, drawn_from=again.version, **office(A))
+            submit_sheet(sheet, version=sheet.version, **office(A))
+        submit_sheet(again, version=again.version, **office(A))
         with refused("只能撤销退回以后"):
             withdraw_reopening(again, "迟了", **office())
         station.round.stage = Stage.STOPPED

@@ -75,7 +75,7 @@ def test_concurrent_submissions_submit_the_sheet_once(app, in_db):
 
     def action(round_, station):
         sheet = effective_sheet(station, judge_of(round_, A))
-        submit_sheet(sheet, drawn_from=version, **office(A))
+        submit_sheet(sheet, version=version, **office(A))
         return sheet.state
 
     assert set(at_once(app, action)) == {SheetState.SUBMITTED}

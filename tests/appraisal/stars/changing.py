@@ -26,7 +26,7 @@ WEEKS = timedelta(days=21)
 
 def move_on(round_id=2, at=None):
     round_ = loaded(round_id)
-    advance(round_, drawn_from=round_.version, **office(at=at))
+    advance(round_, version=round_.version, **office(at=at))
 
 
 def sign(round_id=2):
@@ -88,7 +88,7 @@ def round_after(*steps):
 def register(kind, star=None, *, is_confirmed=True):
     """Change the star that 东一 holds now."""
     record = star_records(place_of("东一").id)[0]
-    facts = {"star": star, "minute": MINUTE, "drawn_from": record.version}
+    facts = {"star": star, "minute": MINUTE, "version": record.version}
     change = change_star(loaded_station(record.station.id), kind, today(), "抽查", **facts, **office())
     if is_confirmed:
         confirm_change(record.station, change.id, **office("wu"))
@@ -96,7 +96,7 @@ def register(kind, star=None, *, is_confirmed=True):
 
 def _close_station():
     place = place_of("东一")
-    close(place, on=today(), reason="拆迁", drawn_from=place.version, today=today(), by=person("lin"))
+    close(place, on=today(), reason="拆迁", version=place.version, today=today(), by=person("lin"))
 
 
 #: What can happen to the star or its station. A 降级 leads to two stars, which no round offers.
@@ -108,5 +108,5 @@ EVENTS = {
     "撤销": lambda: register(ChangeKind.WITHDRAWAL),
     "停用": _close_station,
     "合并": lambda: end_unit_with_undo(unit("东一"), unit("东二"), on=today(), basis="批复", **office()),
-    "撤回": lambda: undo_signing(loaded(2), drawn_from=loaded(2).version, by=person("lin")),
+    "撤回": lambda: undo_signing(loaded(2), version=loaded(2).version, by=person("lin")),
 }

@@ -108,7 +108,7 @@ def test_star_is_not_imported_for_a_year_with_a_round_unless_the_round_was_stopp
     batch = take_stars(EAST, WEST)
     assert actions(batch) == [Action.CONFLICT, Action.NEW]
     assert "星级以评定结果为准" in reasons(batch)
-    stop_round(round_, "改由区里评定", drawn_from=round_.version, **office())
+    stop_round(round_, "改由区里评定", version=round_.version, **office())
     db.session.commit()
     assert actions(take_stars(EAST)) == [Action.NEW]
 

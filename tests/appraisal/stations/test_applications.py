@@ -34,7 +34,7 @@ class TestSelfScores:
         round_, (station,) = applying("东一")
         for points in ("5", None, None):
             fill(station, round_, {"1": "0", "2": points})
-            write_note(station, "新建", drawn_from=station.version, by=person("feng"))
+            write_note(station, "新建", version=station.version, by=person("feng"))
         assert station.version == 4, "saving the same again is no change"
         assert self_totals([station]) == {station.id: 0}
         assert headings_of(station)[0].missing == 1
@@ -46,7 +46,7 @@ class TestSelfScores:
         with refused("待村审核"):
             fill(station, round_, {"1": "18"})
         with refused("待村审核"):
-            write_note(station, "补充", drawn_from=station.version, by=person("feng"))
+            write_note(station, "补充", version=station.version, by=person("feng"))
         move_station(station, StationState.RETURNED, opinion="请补", **office("liang"))
         fill(station, round_, {"1": "18"})
         move_station(station, StationState.WITHDRAWN, **office("feng"))

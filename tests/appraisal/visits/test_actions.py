@@ -73,7 +73,7 @@ class TestADay:
         with refused("不能安排实地评分"):
             day_planned(round_, [first])
         with refused("不能安排实地评分"):
-            postpone_days([day], 1, "暴雨", drawn_from=day.event.version, **office())
+            postpone_days([day], 1, "暴雨", version=day.event.version, **office())
         round_.stage = Stage.SCORING
         day.event.day -= timedelta(days=1)
         assert not own_visits(person("judge-b").id)

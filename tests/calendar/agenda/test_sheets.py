@@ -64,7 +64,7 @@ def test_year_plan_merges_lines_that_differ_only_in_their_day():
     assert months == [(month, []) for month in range(2, 13)]
 
 
-def test_month_sheet_draws_a_multi_day_event_as_one_bar_per_week():
+def test_month_sheet_renders_a_multi_day_event_as_one_bar_per_week():
     spans = {"四": (7, 8), "三": (5, 9), "二": (4, 5), "一": (4, 6), "五": (9, 11), "周日": (17, 17)}
     weeks = month_sheet(MONTH, [single(title, jan(first), jan(last)) for title, (first, last) in spans.items()])
     shown = [

@@ -162,7 +162,7 @@ def test_reply_is_older_if_it_was_given_before_the_last_switching_on(phone_of):
     switch(True, ago(30))
     assert older_count(phone, event) == 1, "an earlier first day does not reach back"
     excuse(loaded(event.id), "罗耀祥")
-    papers = {"source": "新的文件", "reason": "改依据", "drawn_from": last_row_id(REPLIES_SHOWN)}
+    papers = {"source": "新的文件", "reason": "改依据", "version": last_row_id(REPLIES_SHOWN)}
     change_rule(REPLIES_SHOWN, True, today(), **papers, by=account("axi"), at=now())
     assert older_count(phone, event) == 0, "a new source switches nothing"
     switch(False, ago(40))

@@ -41,12 +41,12 @@ def tour(teaching=COPY, **more):
 
 
 def remove_first_stop():
-    remove_stop(stop(1), drawn_from=1, by=None)
+    remove_stop(stop(1), version=1, by=None)
 
 
 def rename_place():
     place = db.session.scalars(all_places().where(Place.id == stop(2).place_id)).one()
-    edit_resource(place, {"name": "新党校"}, drawn_from=place.version, by=None)
+    edit_resource(place, {"name": "新党校"}, version=place.version, by=None)
 
 
 @pytest.mark.parametrize(
@@ -56,7 +56,7 @@ def rename_place():
         (rename_place, f"{FIRST}\n新党校：敬献花篮"),
         (lambda: move_stop(stop(2), up=True, by=None), f"{SECOND}\n{FIRST}"),
         (lambda: add_stop(route(), Stop(name="水闸", teaching="治水"), by=None), f"{COPY}\n水闸：治水"),
-        (lambda: edit_stop(stop(2), {"name": "碑", "place": None}, drawn_from=1, by=None), f"{FIRST}\n碑：敬献花篮"),
+        (lambda: edit_stop(stop(2), {"name": "碑", "place": None}, version=1, by=None), f"{FIRST}\n碑：敬献花篮"),
     ],
 )
 def test_coming_tour_follows_its_route_and_outdates_its_open_forms(change, expected):

@@ -25,7 +25,7 @@ def add_hall(name, owner):
 
 
 def close_today(hall):
-    close(hall, on=today(), reason="装修", drawn_from=hall.version, today=today(), by=None)
+    close(hall, on=today(), reason="装修", version=hall.version, today=today(), by=None)
 
 
 @pytest.fixture
@@ -66,7 +66,7 @@ def test_first_station_of_a_branch_is_announced_to_that_branch_within_the_days_o
 
 
 def test_renamed_station_changes_feeds_without_an_announcement(series, hall):
-    edit_resource(hall, {"name": "樵东服务站"}, drawn_from=hall.version, by=None)
+    edit_resource(hall, {"name": "樵东服务站"}, version=hall.version, by=None)
     assert {(event.sequence, as_card_event(event).sequence) for event in events_of(series)} == {(0, 1)}
 
 
@@ -82,7 +82,7 @@ def test_place_that_follows_a_closing_replaces_its_notice(series, hall):
     close_today(hall)
     first, second, *_ = events_of(series)
     edit(first, place_words="祠堂")
-    reopen(hall, drawn_from=hall.version, by=None)
+    reopen(hall, version=hall.version, by=None)
     assert ("地点待定 → 祠堂" in event_text(first), "地点待定 → 村服务站" in event_text(second)) == (True, True)
 
 

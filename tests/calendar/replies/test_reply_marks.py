@@ -1,4 +1,4 @@
-"""On 回复和签到, a name that will come and one without a reply are drawn differently."""
+"""On 回复和签到, a name that will come and one without a reply are rendered differently."""
 
 from tests.calendar.answers import answer, excuse
 from tests.calendar.helpers import published

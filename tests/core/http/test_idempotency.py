@@ -41,7 +41,7 @@ def test_resubmitted_form_saves_once_and_replays_its_message(visitor, count_stor
         assert 'data-draft-key="suggestion:new"' in answer
     assert count_stored() == 1
     person.fill_in(NEW, text="字号请加大。")
-    assert count_stored() == 2, "a page drawn anew is a new form"
+    assert count_stored() == 2, "a page rendered anew is a new form"
 
 
 @pytest.mark.parametrize("htmx", [False, True])

@@ -42,11 +42,11 @@ def test_matters_created_concurrently_get_different_serial_numbers(app):
 
 
 def test_only_one_of_two_concurrent_answers_is_saved(app, in_db, matter):
-    drawn_from = in_db(lambda: accepted(load(matter)).version)
+    version = in_db(lambda: accepted(load(matter)).version)
 
     def answer(login):
         lamp = load(matter)
-        finish_step(lamp, lamp.steps[3], login, edit=Edit(account(login), now(), drawn_from))
+        finish_step(lamp, lamp.steps[3], login, edit=Edit(account(login), now(), version))
         return login
 
     results = at_once(app, [partial(answer, login) for login in ("wen", "liang")])

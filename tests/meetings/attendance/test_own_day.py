@@ -1,5 +1,5 @@
-"""A record is drawn as of its own day: with the rights before the meeting's own decisions, the committee that could act
-then, and the tasks that were open. Sources: docs/rules.md#days-of-decisions, and the regulations beside each case."""
+"""A record is rendered as of its own day: with the rights before the meeting's own decisions, the committee that
+could act then, and the open tasks. Sources: docs/rules.md#days-of-decisions, and the regulations beside each case."""
 
 import pytest
 from sqlalchemy import delete, update

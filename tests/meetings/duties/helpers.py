@@ -96,7 +96,7 @@ def grant(login, role, short):
 
 
 def rule_changed(rule, value, since):
-    change_rule(rule, value, since, source="镇", reason="通知", drawn_from=0, by=account("lin"), at=now())
+    change_rule(rule, value, since, source="镇", reason="通知", version=0, by=account("lin"), at=now())
 
 
 def twice_a_month(kind, debtors, since):

@@ -176,7 +176,7 @@ def test_record_submitted_before_the_upgrade_is_checked_only_if_it_is_returned(v
 
 def test_editor_suggests_the_monthly_guide_topic_for_a_party_day(visitor, in_db):
     def party_day(day, topic):
-        guide = save_guide(day.year, day.month, {"topic": topic}, drawn_from=None, by=account("zhou"))
+        guide = save_guide(day.year, day.month, {"topic": topic}, version=None, by=account("zhou"))
         publish_guide(guide, by=account("zhou"), at=now())
         return published("东一", day).id
 

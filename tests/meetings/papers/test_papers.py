@@ -1,4 +1,4 @@
-"""Documents of a record: what stands in them, and that those of a settled record are drawn from its version."""
+"""Documents of a record: what stands in them, and that those of a settled record are rendered from its version."""
 
 import re
 from datetime import timedelta

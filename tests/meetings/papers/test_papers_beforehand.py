@@ -43,7 +43,7 @@ def test_assessment_sheet_uses_the_roll_and_unit_name_of_the_events_day(visitor,
         key = published("东一", date(2026, 6, 1), kinds=("member_review",)).id
         enrol("周后来", short="东一", since=str(today()))
         edit_unit(
-            unit("东一"), name="新名", since=today(), basis="批复", drawn_from=unit("东一").version, by=account("lin")
+            unit("东一"), name="新名", since=today(), basis="批复", version=unit("东一").version, by=account("lin")
         )
     page = feng.open(f"/meetings/planned/{key}/assessment")
     for words in ("东一应到 10 人。每名", "支部委员会 2026年6月", "预备党员不评定等次：麦小苗"):

@@ -82,10 +82,10 @@ WORDINGS = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize(("draw", "case"), [(draw, case) for draw, cases in WORDINGS.items() for case in cases])
-def test_each_paper_prints_the_expected_details_of_the_record(draw, case):
+@pytest.mark.parametrize(("render", "case"), [(render, case) for render, cases in WORDINGS.items() for case in cases])
+def test_each_paper_prints_the_expected_details_of_the_record(render, case):
     changes, said, *unsaid = case
-    text = read(draw(varied(**changes)))
+    text = read(render(varied(**changes)))
     assert said in text
     assert [words for words in unsaid if words in text] == []
 

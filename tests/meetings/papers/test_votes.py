@@ -106,7 +106,7 @@ Signatures(roles=('监票人', '计票人'), has_seal=False)"""
 
 
 def test_admission_papers_use_the_name_that_the_committee_had_on_the_meeting_day(context):
-    edit_unit(town(), name="改了名的党委", since=today(), basis="批复", drawn_from=town().version, by=account("lin"))
+    edit_unit(town(), name="改了名的党委", since=today(), basis="批复", version=town().version, by=account("lin"))
     record = awkward(**ADMITTED)
     assert (
         read(resolution_paper(record, record.votes[0]), request_paper(record, record.votes[0]))

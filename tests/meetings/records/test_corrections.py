@@ -17,7 +17,7 @@ from xiqiao.meetings.records.creation import stored_outline
 
 def correct(meeting, by, **facts):
     outline = replace(stored_outline(meeting), **facts)
-    change_facts(meeting, outline, drawn_from=meeting.sitting.version, by=by, at=now())
+    change_facts(meeting, outline, version=meeting.sitting.version, by=by, at=now())
 
 
 def test_user_without_access_to_criticism_cannot_change_unit_kind_or_day(start, person):
@@ -39,5 +39,5 @@ def test_user_without_access_to_criticism_cannot_change_an_external_records_kind
     db.session.flush()
     reopen(meeting := loaded(meeting.id), "类别写错")
     other_kind = replace(outline, kinds=kinds_of("members_meeting"))
-    arguments = {"is_another": False, "drawn_from": meeting.version, "by": person("liang"), "at": now()}
+    arguments = {"is_another": False, "version": meeting.version, "by": person("liang"), "at": now()}
     assert "含批评内容" in field_refusal(correct_external_record, meeting, other_kind, **arguments)

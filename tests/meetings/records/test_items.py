@@ -33,10 +33,10 @@ def test_consecutive_saves_by_one_person_are_logged_once(start, person):
     meeting, feng, wen, begun = start("东一", headings=["学习"]), person("feng"), person("wen"), now()
     item = add_item(meeting, "修路", by=feng, at=begun)
     for by, minutes, text in ((feng, 1, "甲"), (feng, 31, "乙"), (feng, 62, "丙"), (wen, 63, "丁"), (feng, 64, "丁")):
-        write_item(meeting, item, {"text": text}, drawn_from=item.version, by=by, at=begun + timedelta(minutes=minutes))
+        write_item(meeting, item, {"text": text}, version=item.version, by=by, at=begun + timedelta(minutes=minutes))
     assert logged_facts("meeting.item_") == [("冯月好", "修路"), ("冯月好", 2), ("冯月好", 2), ("温家兴", 2)]
     assert (item.version, item.changed_by_name, item.changed_at) == (5, "温家兴", begun + timedelta(minutes=63))
-    write_item(meeting, item, {"text": "互评"}, drawn_from=5, by=None, at=begun)
+    write_item(meeting, item, {"text": "互评"}, version=5, by=None, at=begun)
     assert item.is_criticism
 
 

@@ -47,7 +47,7 @@ def titles(meeting):
 
 def with_kinds(meeting, body):
     outline = replace(stored_outline(meeting), kinds=kinds_of(*BODIES[body][1]))
-    change_facts(meeting, outline, drawn_from=meeting.sitting.version, by=None, at=now())
+    change_facts(meeting, outline, version=meeting.sitting.version, by=None, at=now())
     return committed(meeting)
 
 

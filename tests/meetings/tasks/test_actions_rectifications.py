@@ -142,8 +142,8 @@ def test_audit_log_contains_no_text_of_a_criticism_task(context):
     meeting = found_wanting(is_criticism=True)
     task = meeting.tasks[0]
     said = Task(text="每月公开站务账目", owner_name=task.owner_name, due_on=task.due_on, problem="账目不清")
-    correct_task(task, said, drawn_from=task.version, by=None)
-    set_task_target(task, Reference("matter", 1, "站务公开栏"), drawn_from=task.version, by=None)
+    correct_task(task, said, version=task.version, by=None)
+    set_task_target(task, Reference("matter", 1, "站务公开栏"), version=task.version, by=None)
     close_task(task, WENT_WELL)
     db.session.refresh(task, ["notes"])
     reopen_task(task, "账目又没有公开", by=None, at=now())

@@ -82,7 +82,7 @@ def test_keys_that_an_old_version_lacks_are_not_compared():
 def correct(key, *kind_keys, **facts):
     meeting = loaded(key)
     outline = replace(stored_outline(meeting), kinds=kinds_of(*kind_keys) or meeting.sitting.kinds, **facts)
-    return change_facts(meeting, outline, drawn_from=meeting.sitting.version, by=None, at=now())
+    return change_facts(meeting, outline, version=meeting.sitting.version, by=None, at=now())
 
 
 def void_beside_a_draft(*units, **more):

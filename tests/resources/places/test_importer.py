@@ -107,9 +107,9 @@ def test_place_listed_twice_in_a_workbook_is_imported_only_once(context):
 def test_roll_back_is_refused_for_a_place_that_was_edited_or_is_on_a_route(place):
     passed, changed = (confirmed(take_in([name, *NEW[1:]])) for name in ("甲站", "乙站"))
     corrected = confirmed(take_in(KNOWN))
-    edit_resource(place(KNOWN[0]), {"capacity": 50}, drawn_from=2, by=None)
+    edit_resource(place(KNOWN[0]), {"capacity": 50}, version=2, by=None)
     add_stop(add_resource(Route(name="新线", theme="乡村振兴", stops=[]), by=None), Stop(place=place("甲站")), by=None)
-    edit_resource(place("乙站"), {"name": "丙站"}, drawn_from=1, by=None)
+    edit_resource(place("乙站"), {"name": "丙站"}, version=1, by=None)
     db.session.commit()
     for batch, why in ((changed, "1 处"), (corrected, "1 处"), (passed, "别的记录用到了")):
         with pytest.raises(RuleBroken, match=why):

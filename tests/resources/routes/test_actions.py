@@ -46,8 +46,8 @@ def test_route_stops_can_be_inserted_and_reordered(route, new_entries):
 def test_removing_a_stop_is_logged_and_its_id_is_not_reused(route):
     stop = route.stops[2]
     with pytest.raises(VersionConflict):
-        remove_stop(stop, drawn_from=0, by=None)
-    remove_stop(stop, drawn_from=1, by=None)
+        remove_stop(stop, version=0, by=None)
+    remove_stop(stop, version=1, by=None)
     assert (order(route), "丙" in route.search_key) == ("甲乙", False)
     entry = log_entries()[-1]
     assert entry.facts["stop"] == "丙"
@@ -72,7 +72,7 @@ def legs(route):
 
 @pytest.mark.parametrize(("index", "expected"), [(0, [200, 300]), (1, [None, 300]), (2, [100, None])])
 def test_removing_a_stop_clears_only_the_leg_that_led_to_it(measured, index, expected):
-    remove_stop(measured.stops[index], drawn_from=1, by=None)
+    remove_stop(measured.stops[index], version=1, by=None)
     assert legs(measured) == expected
 
 
@@ -86,7 +86,7 @@ def test_inserting_a_stop_clears_only_the_leg_that_it_splits(measured, after, ex
 
 
 def test_log_keeps_the_figures_of_a_cleared_leg(measured):
-    remove_stop(measured.stops[1], drawn_from=1, by=None)
+    remove_stop(measured.stops[1], version=1, by=None)
     assert log_entries()[-2].facts["changes"] == {"到下一站（分钟）": ["1", "无"], "到下一站（米）": ["100", "无"]}
 
 
@@ -99,16 +99,16 @@ def test_moving_a_stop_and_back_keeps_all_figures(measured):
 
 def test_editing_a_stop_updates_the_search_key_of_its_route(route, place):
     school, stop = place("西樵镇委党校"), route.stops[1]
-    edit_stop(stop, {"name": "", "place": school}, drawn_from=1, by=None)
+    edit_stop(stop, {"name": "", "place": school}, version=1, by=None)
     assert "甲 西樵镇委党校 丙" in route.search_key
-    edit_resource(school, {"name": "听音湖党校", "unit": school.unit}, drawn_from=school.version, by=None)
+    edit_resource(school, {"name": "听音湖党校", "unit": school.unit}, version=school.version, by=None)
     assert ("甲 听音湖党校 丙" in route.search_key, "听音湖党校" in school.search_key) == (True, True)
-    edit_stop(stop, {"name": "党校书架", "place": school}, drawn_from=2, by=None)
+    edit_stop(stop, {"name": "党校书架", "place": school}, version=2, by=None)
     assert stop.title == "党校书架"
     with pytest.raises(RuleBroken, match="写上这一站的名称"):
-        edit_stop(stop, {"name": "", "place": None}, drawn_from=3, by=None)
+        edit_stop(stop, {"name": "", "place": None}, version=3, by=None)
     with pytest.raises(VersionConflict):
-        edit_stop(stop, {"name": "旧页", "place": None}, drawn_from=2, by=None)
+        edit_stop(stop, {"name": "旧页", "place": None}, version=2, by=None)
 
 
 def test_routes_are_sorted_by_the_configured_themes_with_unknown_ones_last(route):

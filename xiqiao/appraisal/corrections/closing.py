@@ -19,7 +19,7 @@ class FiguresChoice(NamedTuple):
 
 
 def close_scoring(
-    round_: Round, choice: FiguresChoice | None, *, drawn_from: int | None, is_confirmed: bool, by: Person, at: datetime
+    round_: Round, choice: FiguresChoice | None, *, version: int | None, is_confirmed: bool, by: Person, at: datetime
 ) -> str:
     """Close scoring and return "", or return a message if the register calls for new decisions on recusals.
 
@@ -27,7 +27,7 @@ def close_scoring(
 
     Raises VersionConflict, or RuleBroken as `advance` does, or if the figures changed again.
     """
-    round_.check_version(drawn_from)
+    round_.check_version(version)
     if count := review_grounds(round_, at=at):
         return f"评分还没有结束：评委的单位、组织关系或者职务有变动，{count} 项回避要认定。"
     if choice and (figures := outdated_figures(round_, at)):
@@ -35,5 +35,5 @@ def close_scoring(
             raise RuleBroken("打开这一页以后，系统数据又有变动，请看过再办。")
         if choice.takes_new:
             draw_before_closing(round_, by=by, at=at)
-    advance(round_, drawn_from=drawn_from, is_confirmed=is_confirmed, by=by, at=at, keeps_figures=choice is not None)
+    advance(round_, version=version, is_confirmed=is_confirmed, by=by, at=at, keeps_figures=choice is not None)
     return ""

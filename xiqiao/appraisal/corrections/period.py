@@ -41,7 +41,7 @@ def rename_round(
     since: date | None,
     until: date | None,
     fingerprint: str,
-    drawn_from: int | None,
+    version: int | None,
     by: Person,
     at: datetime,
 ) -> int:
@@ -50,7 +50,7 @@ def rename_round(
     `fingerprint` is that of the changes that the form showed. Raises VersionConflict, RuleBroken, UnseenFigures.
     """
     refuse(why_not_rename(round_))
-    round_.check_version(drawn_from)
+    round_.check_version(version)
     old_title = round_.title
     old_period = (round_.since, round_.until)
     year = year_of(title, round_.year)

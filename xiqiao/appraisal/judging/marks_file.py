@@ -59,9 +59,9 @@ def _read_mark(data: Any) -> QueuedMark:
     are_numbers = all(type(number) is int and 0 <= number <= LARGEST_ID for number in numbers)
     if not (are_numbers and all(map(_is_text, texts))):
         raise RuleBroken("文件里有看不懂的分数，没有导入。请重新导出。", "file")
-    station_id, indicator_id, drawn_from = numbers
+    station_id, indicator_id, version = numbers
     entry, reason, token = texts
-    mark_entry = MarkEntry(entry, str(clean_text(reason)), drawn_from=drawn_from)
+    mark_entry = MarkEntry(entry, str(clean_text(reason)), version=version)
     return QueuedMark(station_id, token=token, indicator_id=indicator_id, mark_entry=mark_entry)
 
 

@@ -90,5 +90,5 @@ def begin_round(
     if judges_each and round_.is_short:
         assign_teams(round_, judged_stations(round_), judges_each=judges_each, by=by, at=at)
     if not only_prepares:
-        advance(round_, drawn_from=round_.version, by=by, at=at)
+        advance(round_, version=round_.version, by=by, at=at)
     return round_

@@ -153,7 +153,9 @@ def notice_documents(notice: Paper, results: ResultSet) -> Iterator[Rendered]:
     digest = Note(f"存档件。评分底稿校验码：{results.digest}", is_small=True)
     copy = replace(notice, blocks=[*notice.blocks, Gap(), digest, Signatures(("审核人", "复核人"))])
     template: Any = current_app.jinja_env.get_template("papers/_blocks.html").module
-    yield Rendered(PublicationKind.NOTICE, f"{notice.title}.html", template.draw(notice.blocks, top=2).encode())
+    yield Rendered(
+        PublicationKind.NOTICE, f"{notice.title}.html", template.render_blocks(notice.blocks, top=2).encode()
+    )
     yield Rendered(PublicationKind.NOTICE_FILE, f"{notice.title}.docx", word_of([notice]))
     yield Rendered(PublicationKind.OFFICE_COPY, f"{notice.title}存档件.docx", word_of([copy]))
 

@@ -115,7 +115,7 @@ def _sample_page(round_: Round, sample: Sample | None) -> Response:
             texts[name] = form[name].data
         if sample is None:
             return prepare_sample(round_, texts, by=current_user, at=now())
-        edit_sample(sample, texts, drawn_from=form.version.data, by=current_user, at=now())
+        edit_sample(sample, texts, version=form.version.data, by=current_user, at=now())
         return sample
 
     if form.validate_and_run(save, stored_values):

@@ -78,9 +78,9 @@ def prepare_sample(round_: Round, texts: SampleTexts, *, by: Person, at: datetim
     return sample
 
 
-def edit_sample(sample: Sample, texts: SampleTexts, *, drawn_from: int | None, by: Person, at: datetime) -> None:
+def edit_sample(sample: Sample, texts: SampleTexts, *, version: int | None, by: Person, at: datetime) -> None:
     """Change a sample, also after judges have tried it. Raises VersionConflict, RuleBroken."""
-    sample.check_version(drawn_from)
+    sample.check_version(version)
     refuse_outside_practice(sample.round)
     if texts == texts_of(sample):
         return

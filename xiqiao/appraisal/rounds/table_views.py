@@ -64,7 +64,7 @@ def edit(round_id: int) -> Response:
             refuse(figures_refusal)
         if not figures_refusal:
             return _save_figures(round_, form, lines)
-        correct_words(round_, _typed_wording(form, rubric), drawn_from=form.version.data, by=current_user)
+        correct_words(round_, _typed_wording(form, rubric), version=form.version.data, by=current_user)
         return ""
 
     # If a colleague has saved meanwhile, the page shows these values beside the typed ones.
@@ -102,7 +102,7 @@ def _correction_form(round_: Round, lines: Sequence[DraftLine], **options: Any) 
 def _save_figures(round_: Round, form: EditForm, old_lines: Sequence[DraftLine]) -> str:
     """Correct the table and the caps, and return what the office should check now."""
     lines = lines_to_store(changed_lines(form, old_lines), is_scaled=form["is_scaled"].data)
-    correct_table(round_, lines, drawn_from=form.version.data, by=current_user, at=now())
+    correct_table(round_, lines, version=form.version.data, by=current_user, at=now())
     correct_caps(
         round_,
         bonus_cap=form.data.get("bonus_cap", round_.rules.bonus_cap),

@@ -82,13 +82,13 @@ def store_draft(
 
 
 def finish_draft(
-    draft: RubricDraft, lines: Sequence[DraftLine], *, drawn_from: int | None, by: Person, at: datetime
+    draft: RubricDraft, lines: Sequence[DraftLine], *, version: int | None, by: Person, at: datetime
 ) -> RubricVersion:
     """Turn the checked lines into a version, as `make_rubric` does, and delete the draft.
 
     Raises VersionConflict, RuleBroken.
     """
-    draft.check_version(drawn_from)
+    draft.check_version(version)
     rubric = make_rubric(draft.category, draft.name, lines, source=draft.source, by=by, at=at)
     db.session.delete(draft)
     return rubric

@@ -80,7 +80,7 @@ def save_entries(
         last_version = last_versions.get(indicator.id)
         if mark_entry is None:
             continue
-        if is_form and not _is_changed(mark_entry, versions_by_key.get((indicator.id, mark_entry.drawn_from))):
+        if is_form and not _is_changed(mark_entry, versions_by_key.get((indicator.id, mark_entry.version))):
             continue
         try:
             refuse(why_not_reopened(sheet, indicator))
@@ -115,12 +115,12 @@ def read_entries(form: MultiDict[str, str]) -> dict[int, MarkEntry]:
         if match is None:
             continue
         prefix = f"m{match[1]}"
-        drawn_from = form.get(name, 0, type=int)
+        version = form.get(name, 0, type=int)
         other_points = clean_text(form.get(f"{prefix}-other", ""))
         entries[int(match[1])] = MarkEntry(
             entry=with_other_points(join_figures(form.getlist(f"{prefix}-entry")), other_points),
             reason=str(clean_text(form.get(f"{prefix}-reason", ""))),
-            drawn_from=drawn_from if 0 <= drawn_from <= NO_VERSION else NO_VERSION,
+            version=version if 0 <= version <= NO_VERSION else NO_VERSION,
         )
     return entries
 
@@ -164,7 +164,7 @@ def versions_by_current_id(station_id: int, versions: Mapping[int, int]) -> dict
 
 
 def current_indicator(sheet: ScoreSheet, indicator_id: int) -> Indicator:
-    """Return the indicator, or its successor if the office corrected the table after the page was drawn.
+    """Return the indicator, or its successor if the office corrected the table after the page was rendered.
 
     Raises RuleBroken if the id is unknown, or the successor has another kind or scale.
     """

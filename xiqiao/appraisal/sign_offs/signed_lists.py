@@ -93,9 +93,9 @@ def changes_since_signing(round_: Round, results: ResultSet) -> list[str]:
     return changes
 
 
-def undo_signing(round_: Round, *, drawn_from: int | None, by: Person) -> None:
+def undo_signing(round_: Round, *, version: int | None, by: Person) -> None:
     """Remove the signature of a short round. Its stars are no longer valid. Raises VersionConflict, RuleBroken."""
-    round_.check_version(drawn_from)
+    round_.check_version(version)
     if round_.signed_on is None or round_.stage is not Stage.DELIBERATING:
         raise RuleBroken("没有可以撤回的签字登记。")
     round_.signed_on = None

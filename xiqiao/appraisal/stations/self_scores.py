@@ -93,10 +93,10 @@ def applicable_indicators(station: Station) -> list[Indicator]:
 
 
 def save_self_marks(
-    station: Station, scores: Mapping[Indicator, SelfScore], *, drawn_from: int | None, by: Person
+    station: Station, scores: Mapping[Indicator, SelfScore], *, version: int | None, by: Person
 ) -> None:
     """Save the self-scores for these indicators. Raises VersionConflict, RuleBroken."""
-    station.check_version(drawn_from)
+    station.check_version(version)
     refuse_settled_application(station)
     changed_scores = {
         indicator: score for indicator, score in scores.items() if score != self_score(station, indicator)
@@ -111,9 +111,9 @@ def save_self_marks(
         audit_log("station.self_marked", by=by, about=station, heading=headings)
 
 
-def write_note(station: Station, note: str, *, drawn_from: int | None, by: Person) -> None:
+def write_note(station: Station, note: str, *, version: int | None, by: Person) -> None:
     """Save the note of the application. Raises VersionConflict, RuleBroken."""
-    station.check_version(drawn_from)
+    station.check_version(version)
     refuse_settled_application(station)
     if station.note == note:
         return

@@ -136,7 +136,7 @@ def postpone(round_id: int, day_id: int) -> Response:
             days_to_move,
             by_days=form.days.data,
             reason=form.reason.data,
-            drawn_from=form.version.data,
+            version=form.version.data,
             by=current_user,
             at=now(),
         )

@@ -48,7 +48,7 @@ class DayCell:
 
 
 def month_sheet(weeks: Iterable[Sequence[date]], agenda: Sequence[AgendaLine]) -> list[list[DayCell]]:
-    """Lay out a month. Events of several days are drawn as bars above the other lines.
+    """Lay out a month. Events of several days are rendered as bars above the other lines.
 
     An event without a fixed day is listed on the last possible day.
     """

@@ -17,12 +17,12 @@ from xiqiao.core.fields import DayField
 class PickedDayField(DayField):
     """Date field with a text box and a picker below it (macro `pick_day`).
 
-    The form also sends the day that it was drawn with, so the field uses whichever of the two inputs was changed. A
+    The form also sends the day that it was rendered with, so the field uses whichever of the two inputs was changed. A
     button that suggests another day overrides both.
     """
 
     #: If true, the text box starts empty and the default day is only selected in the picker.
-    is_drawn_empty = False
+    is_rendered_empty = False
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, is_planned=True, **options)
@@ -30,19 +30,19 @@ class PickedDayField(DayField):
     def process(self, formdata: Any, *args: Any, **options: Any) -> None:
         posted = formdata or {}
         self.picked_day = posted.get(f"{self.name}-picked", "")
-        self.drawn_day = posted.get(f"{self.name}-was", "")
+        self.rendered_day = posted.get(f"{self.name}-was", "")
         self.suggested_day = posted.get(f"{self.name}-instead", "")
         super().process(formdata, *args, **options)
 
     def process_formdata(self, valuelist: list[str]) -> None:
         typed_text = valuelist[0].strip() if valuelist else ""
-        is_newly_picked = self.picked_day != self.drawn_day
-        is_only_in_picker = self.is_drawn_empty and not typed_text
+        is_newly_picked = self.picked_day != self.rendered_day
+        is_only_in_picker = self.is_rendered_empty and not typed_text
         if self.suggested_day:
             valuelist = [self.suggested_day]
             self.raw_data = valuelist
         elif self.picked_day and (is_newly_picked or is_only_in_picker):
-            is_newly_typed = typed_text not in ("", self.drawn_day)
+            is_newly_typed = typed_text not in ("", self.rendered_day)
             if is_newly_typed and self.parse(typed_text).isoformat() != self.picked_day:
                 raise ValueError(f"写的是{typed_text}，点的是{short_day(self.parse(self.picked_day))}，请只留一个。")
             valuelist = [self.picked_day]
@@ -53,7 +53,7 @@ class PickedDayField(DayField):
 class BlankDayField(PickedDayField):
     """Date field whose text box starts empty, for pages on which people mostly tap a day."""
 
-    is_drawn_empty = True
+    is_rendered_empty = True
 
 
 def refuse_unlikely_year(day: date, *, is_meant: bool) -> None:

@@ -102,7 +102,7 @@ class DaysImporter(ListImporter):
             date(year, 1, 1),
             source=str(source or confirmed.basis),
             reason=confirmed.basis,
-            drawn_from=last_row_id(definition),
+            version=last_row_id(definition),
             by=confirmed.by,
             at=confirmed.at,
         )
@@ -123,7 +123,7 @@ class DaysImporter(ListImporter):
             previous.valid_from,
             source=previous.source,
             reason=confirmed.basis,
-            drawn_from=last_row_id(definition),
+            version=last_row_id(definition),
             by=confirmed.by,
             at=confirmed.at,
         )

@@ -51,7 +51,7 @@ def show(year: int | None = None) -> Response:
 def keep(year: int) -> Response:
     """就在这天: confirm that the chosen group of events stays on its holiday.
 
-    A group is named by the id of its first event. If it was moved or confirmed meanwhile, the page is only redrawn.
+    A group is named by the id of its first event. If it was moved or confirmed meanwhile, the page is only re-rendered.
     """
     require("plan_events")
     if year not in YEARS:

@@ -56,7 +56,7 @@ class PickerQuery(QueryForm):
 
 @bp.get("/pick")
 def pick() -> Response:
-    """Redraw the day picker after month, time, place, lecturer or audience changed.
+    """Re-render the day picker after month, time, place, lecturer or audience changed.
 
     The request has the fields of whichever planning form it comes from; `?event=` names the event that is changed.
     """

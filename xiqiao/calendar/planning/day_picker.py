@@ -23,13 +23,13 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import all_units
 from xiqiao.rulebook.definitions import YEARS
 
-#: Name of the buttons that show another month. They redraw the form without saving it.
+#: Name of the buttons that show another month. They re-render the form without saving it.
 TURN_MONTH = "turn-to"
 
 
 @dataclass(frozen=True)
 class Picker:
-    """Month of days to choose from. HTMX redraws it from `url`."""
+    """Month of days to choose from. HTMX re-renders it from `url`."""
 
     #: First day of the month; on the page of an act, the Monday of the first week.
     first: date

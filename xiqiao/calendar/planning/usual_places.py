@@ -45,6 +45,6 @@ def copy_place(source: Event, days: Iterable[Event], *, by: Person, at: datetime
     for event in db.session.scalars(events.order_by(Event.starts_at)).unique().all():
         plan = replace(plan_of(event), place=source.place, place_words=source.place_words)
         try:
-            edit_event(event, plan, reason="", drawn_from=event.version, by=by, at=at)
+            edit_event(event, plan, reason="", version=event.version, by=by, at=at)
         except RuleBroken as error:
             raise RuleBroken(f"{short_day(event.day)}的一次：{error.sentence}", "is_usual_place") from error

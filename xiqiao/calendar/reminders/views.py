@@ -28,7 +28,7 @@ def index() -> Response:
         "calendar/reminders/reminders.html",
         notices=own_notices,
         unseen=refresh_unseen_count(own_notices),
-        drawn_at=at,
+        rendered_at=at,
         kinds=list(NoticeKind),
         kinds_off=kinds_off,
     )
@@ -36,7 +36,7 @@ def index() -> Response:
 
 @bp.post("/seen")
 def see() -> Response:
-    """Mark the notices that the page showed as seen. Without a valid `drawn_at`, mark all notices up to now."""
+    """Mark the notices that the page showed as seen. Without a valid time, mark all notices up to now."""
     require("read_calendar")
     until = now()
     with suppress(ValueError, TypeError):  # the text is not a date and time, or has no time zone

@@ -92,7 +92,7 @@ def new() -> Response:
     unit = unit_to_plan_for()
     if unit is None:
         return unit_choice_page("series.new")
-    form = SeriesForm.drawn(SimpleNamespace(**blank_series_values(unit), since=today(), on_day=5))
+    form = SeriesForm.for_record(SimpleNamespace(**blank_series_values(unit), since=today(), on_day=5))
     fill_series_choices(form, unit)
     if form.validate_and_run(lambda: _preview_or_save(form, unit)) and form.action_result:
         flash_message(f"已安排系列活动：{form.action_result.title}。")
@@ -106,7 +106,7 @@ def change(series_id: int) -> Response:
     """Change a series from a date on."""
     series = _editable_series(series_id)
     values = SimpleNamespace(**series_values(series))
-    form = SeriesForm.drawn(values, since=max(series.since, today() + ONE_DAY))
+    form = SeriesForm.for_record(values, since=max(series.since, today() + ONE_DAY))
     fill_series_choices(form, series.unit, series)
     form.needs(reason="请写明原因。")
     if form.validate_and_run(lambda: _preview_or_save(form, series.unit), values) and form.action_result:

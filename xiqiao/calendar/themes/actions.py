@@ -23,7 +23,7 @@ def save_theme(
     until_year: int | None,
     needs_teaching: bool,
     explanation: str,
-    drawn_from: int | None,
+    version: int | None,
     by: Person,
 ) -> None:
     """Store a new or changed theme."""
@@ -39,25 +39,25 @@ def save_theme(
         "needs_teaching": needs_teaching,
         "explanation": explanation,
     }
-    if changes := _store(theme, values, drawn_from):
+    if changes := _store(theme, values, version):
         audit_log("theme.saved", by=by, about=theme.reference, changes=changes)
 
 
 def save_kind(
-    kind: Kind, *, name: str, whose: Whose, position: int, is_active: bool, drawn_from: int | None, by: Person
+    kind: Kind, *, name: str, whose: Whose, position: int, is_active: bool, version: int | None, by: Person
 ) -> None:
     """Store a new or changed kind."""
     values = {"name": name, "whose": whose, "position": position, "is_active": is_active}
-    if changes := _store(kind, values, drawn_from):
+    if changes := _store(kind, values, version):
         audit_log("event_kind.saved", by=by, about=kind.reference, changes=changes)
 
 
-def _store(row: Theme | Kind, values: dict[str, Any], drawn_from: int | None) -> dict[str, tuple[str, str]]:
+def _store(row: Theme | Kind, values: dict[str, Any], version: int | None) -> dict[str, tuple[str, str]]:
     """Write the values, and return the changes. Raises VersionConflict, and RuleBroken for a name that is taken."""
     is_new = row.id is None
     model = type(row)
     if not is_new:
-        row.check_version(drawn_from)
+        row.check_version(version)
     if db.session.scalar(select(model.id).where(model.name == values["name"], model.id.is_distinct_from(row.id))):
         raise RuleBroken("已有这个名称。", "name")
     changes = apply_changes(row, values)

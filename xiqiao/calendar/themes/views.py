@@ -54,7 +54,7 @@ def index() -> Response:
 def edit(theme_id: int | None = None) -> Response:
     require("keep_themes")
     theme = Theme() if theme_id is None else find_or_404(themes(), theme_id)
-    form = ThemeForm.drawn(theme) if theme_id else ThemeForm(since_year=today().year, position=100)
+    form = ThemeForm.for_record(theme) if theme_id else ThemeForm(since_year=today().year, position=100)
 
     def save() -> None:
         save_theme(
@@ -67,7 +67,7 @@ def edit(theme_id: int | None = None) -> Response:
             until_year=form.until_year.data,
             needs_teaching=form.needs_teaching.data,
             explanation=form.explanation.data,
-            drawn_from=form.version.data,
+            version=form.version.data,
             by=current_user,
         )
 
@@ -82,7 +82,7 @@ def edit(theme_id: int | None = None) -> Response:
 def edit_kind(kind_id: int | None = None) -> Response:
     require("keep_themes")
     kind = Kind() if kind_id is None else find_or_404(kinds(with_former=True), kind_id)
-    form = KindForm.drawn(kind) if kind_id else KindForm(position=200, whose=Whose.ANYBODY)
+    form = KindForm.for_record(kind) if kind_id else KindForm(position=200, whose=Whose.ANYBODY)
 
     def save() -> None:
         save_kind(
@@ -91,7 +91,7 @@ def edit_kind(kind_id: int | None = None) -> Response:
             whose=form.whose.data,
             position=form.position.data,
             is_active=form.is_active.data,
-            drawn_from=form.version.data,
+            version=form.version.data,
             by=current_user,
         )
 

@@ -1,4 +1,4 @@
-"""Buttons as data. A view decides which ones a page has, and the macro `draw_button` renders each."""
+"""Buttons as data. A view decides which ones a page has, and the macro `render_button` renders each."""
 
 from collections.abc import Mapping
 from typing import Any, Literal, NamedTuple

@@ -1,7 +1,7 @@
 """Turns of the reading requests of one process.
 
 Python runs one thread at a time. After each statement the writer, who holds the one write lock, waits behind every
-thread that draws a page. So pages are drawn one after the other, which costs them nothing.
+thread that renders a page. So pages are rendered one after the other, which costs them nothing.
 """
 
 import time

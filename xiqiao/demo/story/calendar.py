@@ -58,7 +58,7 @@ def _show_replies(maker: CalendarMaker) -> None:
             maker.today,
             source="党建办的决定",
             reason="用通知的链接代替群接龙",
-            drawn_from=last_row_id(definition),
+            version=last_row_id(definition),
             by=maker.office,
             at=maker.at,
         )
@@ -98,7 +98,7 @@ def publish_guides(maker: CalendarMaker) -> None:
             "headings": "传达学习\n民主议事\n本月实事进展",
             "source": "镇党建办月度安排",
         }
-        guide = save_guide(month.year, month.month, values, drawn_from=None, by=maker.office)
+        guide = save_guide(month.year, month.month, values, version=None, by=maker.office)
         publish_guide(guide, by=maker.office, at=maker.at)
 
 

@@ -33,9 +33,9 @@ class Suggestion(Model, Versioned):
     def reference(self) -> Reference:
         return Reference("suggestion", self.id, f"意见建议 {self.id}")
 
-    def give_answer(self, answer: str, *, drawn_from: int | None, by: Person, at: datetime) -> None:
+    def give_answer(self, answer: str, *, version: int | None, by: Person, at: datetime) -> None:
         """Store a first or corrected answer. Raises VersionConflict if somebody answered while the form was open."""
-        self.check_version(drawn_from)
+        self.check_version(version)
         self.answer = answer
         self.answered_by_name = by.name
         self.answered_at = at

@@ -102,7 +102,7 @@ def show(code: str) -> Response:
     by = current_user if current_user.is_authenticated else reporter_account(own_matter)
     form: Form = MatterObjectionForm() if can_object(matter) else RatingForm(version=matter.version)
     # Only a rating names the version that its author saw; an objection stands whatever was noted since.
-    edit = Edit(by=by, at=now(), drawn_from=form.data.get("version") or matter.version)
+    edit = Edit(by=by, at=now(), version=form.data.get("version") or matter.version)
 
     def save() -> None:
         if isinstance(form, RatingForm):

@@ -48,7 +48,7 @@ def accept(
     finish_step(matter, step, edit=edit)
     handover = next((open_step for open_step in steps_now(matter.steps) if open_step.entry == HAND), None)
     if handover is not None and to is not None and to != matter.holder:
-        hand_over(matter, handover, to, text="", edit=replace(edit, drawn_from=matter.version))
+        hand_over(matter, handover, to, text="", edit=replace(edit, version=matter.version))
 
 
 def hand_over(matter: Matter, step: Step, to: Unit, text: str, edit: Edit) -> None:
@@ -98,7 +98,7 @@ def reword(
     A report gets no such note, since its old title may contain somebody's name. `text` and `shows_files` (whether a
     report's photographs are public) stay as they are unless given. Raises VersionConflict, RuleBroken.
     """
-    matter.check_version(edit.drawn_from)
+    matter.check_version(edit.version)
     text = text or matter.text
     old_texts = [old for old, new in ((matter.title, title), (matter.text, text)) if old != new]
     if matter.report and shows_files is not None:

@@ -12,7 +12,7 @@ from xiqiao.meetings.attendance.actions import (
     presence_of_fingerprint,
     read_fingerprints,
 )
-from xiqiao.meetings.attendance.forms import SheetForm, attendance_answer, drawn_fingerprints, sheet_for
+from xiqiao.meetings.attendance.forms import SheetForm, attendance_answer, seen_fingerprints, sheet_for
 from xiqiao.meetings.attendance.models import ATTENDED, AbsenceReason, Attendance, Presence, unmarked
 from xiqiao.meetings.attendance.rolls import event_list
 from xiqiao.meetings.autosave import FormAnswer
@@ -74,14 +74,14 @@ def absences_answer(meeting: Meeting, *, saved_at: datetime | None = None) -> Fo
 
 
 def ticked_sheet(meeting: Meeting) -> SheetForm:
-    """Return the posted form for the people who are ticked now, or were when the page was drawn."""
+    """Return the posted form for the people who are ticked now, or were when the page was rendered."""
     ticked_members = ticked_ids("ticked")
-    drawn_by_member = read_fingerprints(drawn_fingerprints())
+    seen_by_member = read_fingerprints(seen_fingerprints())
     lines = [
         line
         for line in meeting.attendance
         if line.member_id in ticked_members
-        or _is_ticked(meeting, line, presence_of_fingerprint(drawn_by_member.get(line.member_id, "")))
+        or _is_ticked(meeting, line, presence_of_fingerprint(seen_by_member.get(line.member_id, "")))
     ]
     return sheet_for(lines, meeting.version)
 

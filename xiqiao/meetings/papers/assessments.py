@@ -26,13 +26,13 @@ SUMMARY_COLUMNS = {
 
 
 def assessment_form_of_record(record: Record, _mark: str = "") -> Paper:
-    """Draw a blank 民主测评表 for the roll of the record. A blank form carries no draft mark."""
+    """Render a blank 民主测评表 for the roll of the record. A blank form carries no draft mark."""
     people = [(line["standing"], line["name"]) for line in record.content["roll"]]
     return assessment_form(record.unit, record.starts.date(), people)
 
 
 def assessment_form(unit: str, on: date, people: Sequence[tuple[str, str]]) -> Paper:
-    """Draw a blank 民主测评表 from the standing and name of each person; 预备党员 get no grade."""
+    """Render a blank 民主测评表 from the standing and name of each person; 预备党员 get no grade."""
     names_by_standing = grouped_rows(people)
     heads = ("序号", "姓名", *(grade.label for grade in Grade))
     rows = [[str(number), name, "", "", "", ""] for number, name in enumerate(names_by_standing[FULL_MEMBER], 1)]
@@ -47,7 +47,7 @@ def assessment_form(unit: str, on: date, people: Sequence[tuple[str, str]]) -> P
 
 
 def grades_paper(record: Record, mark: str = "") -> Paper:
-    """Draw 民主评议党员汇总表. Raises RuleBroken if nothing was assessed."""
+    """Render 民主评议党员汇总表. Raises RuleBroken if nothing was assessed."""
     if not record.assessments:
         raise RuleBroken("这份记录没有登记民主测评。")
     year = record.content.get("year") or record.starts.year
@@ -62,7 +62,7 @@ def grades_paper(record: Record, mark: str = "") -> Paper:
 
 
 def grades_table(record: Record, rows: Sequence[Sequence[str]], columns: dict[str, int]) -> Table:
-    """Draw rows that end with the tallies and the grade. If no tallies were recorded, the grade takes their room."""
+    """Render rows that end with the tallies and the grade. If no tallies were recorded, the grade takes their room."""
     heads = list(columns)
     widths = list(columns.values())
     if not record.has_tallies:

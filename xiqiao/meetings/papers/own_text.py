@@ -8,7 +8,7 @@ from xiqiao.documents.blocks import Block, Note, Text, paragraph
 from xiqiao.meetings.papers.blocks import topic_blocks, vote_blocks
 from xiqiao.meetings.records.display import Record
 
-#: A short line that is no sentence, label or numbered heading. Final papers are drawn with these patterns: keep them.
+#: A short line that is no sentence, label or numbered heading. Final papers rely on these patterns: keep them.
 _TITLE_LINE = re.compile(r"(?!\w{1,2}[、.．])[^，,。；;:：\t]{2,60}")
 _TITLE_END = re.compile(r"(?:记录|纪要)[表本]?\s*(?:[（(][^）)]*[）)])?$")
 #: A title without such an ending: 12月支部主题党日.

@@ -40,7 +40,7 @@ WHOLE_TABLE = re.compile(
 LIST_MARK = re.compile(r"(　*)(?:•|\d{1,3}[.、．)）]|[(（]\d{1,3}[)）]|[①-⑳]) \S")
 #: Most columns of a table in Word.
 MOST_COLUMNS = 60
-#: Least and most empty lines of room. Final papers are drawn with these and with `_ROOM`: keep them.
+#: Least and most empty lines of room. Final papers are rendered with these and with `_ROOM`: keep them.
 LEAST_ROOM = 3
 MOST_ROOM = 14
 #: Captures a colon at the end of a line, and the empty lines below it.

@@ -55,7 +55,7 @@ def _replace_table(first: BaseOxmlElement, *, has_room: bool) -> None:
     grid = blocks_of("\n".join([TABLE, *map(_text, paragraphs[1:])]), has_room=has_room)[0]
     if not isinstance(grid, Grid):
         return
-    scratch_file = WordFile()  # draws the table as built-in forms do; it is then moved into the document
+    scratch_file = WordFile()  # renders the table as built-in forms do; it is then moved into the document
     scratch_file.grid(grid, _width_of(first.getparent()))
     table = scratch_file.document.tables[0]._tbl
     # The schema wants the borders before these two properties.

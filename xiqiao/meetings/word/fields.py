@@ -1,4 +1,4 @@
-"""Fields and controls that Word draws from their settings. Other fields store their result as ordinary runs."""
+"""Fields and controls that Word renders from their settings. Other fields store their result as ordinary runs."""
 
 import re
 from typing import Any

@@ -17,7 +17,7 @@ _TOGGLES = ("vanish", "strike")
 _FONT_SLOTS = ("ascii", "hAnsi", "eastAsia", "cs")
 _FONT_ATTRIBUTES = {tag(f"w:{slot}{suffix}"): slot for slot in _FONT_SLOTS for suffix in ("", "Theme")}
 _LONGEST_FONT_NAME = 31
-#: Characters that a symbol font may replace. Chinese ones are drawn in another font.
+#: Characters that a symbol font may replace. Chinese ones are rendered in another font.
 _LETTER = re.compile("[!-\x9f\xa1-\xff\uf020-\uf0ff]")
 _SUPERSCRIPTS = str.maketrans("0123456789+-", "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻")
 

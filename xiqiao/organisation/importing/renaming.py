@@ -66,7 +66,7 @@ def rename_branches(plans: Iterable[dict[str, Any]], confirmed: Confirmed) -> di
 
 def _set_names(branch: Unit, names: dict[str, Any], *, since: date | None, confirmed: Confirmed) -> None:
     try:
-        edit_unit(branch, since=since, basis=confirmed.basis, drawn_from=branch.version, by=confirmed.by, **names)
+        edit_unit(branch, since=since, basis=confirmed.basis, version=branch.version, by=confirmed.by, **names)
     except RuleBroken as error:
         raise RuleBroken(f"{branch.short_name}不能改名为“{names['name']}”：{error.sentence}") from error
 

@@ -79,6 +79,6 @@ class LessonsImporter(ModelImporter):
             minutes=plan.get("minutes"),
             address=plan["address"],
             file=None,
-            drawn_from=0,
+            version=0,
             by=confirmed.by,
         )

@@ -115,7 +115,7 @@ def edit(place_id: int | None = None) -> Response:
         place = None
     else:
         place = editable_place(place_id)
-    form = PlaceForm.drawn(place, data={"kind": _KINDS.get(request.args.get("kind", ""))})
+    form = PlaceForm.for_record(place, data={"kind": _KINDS.get(request.args.get("kind", ""))})
     offer_units(form.unit_id, lambda unit: bool(may("have_place", unit)))
     offer_present_unit(form.unit_id, place)
     if place is not None:

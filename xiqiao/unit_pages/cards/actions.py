@@ -17,14 +17,14 @@ def save_brand(
     photo: File | None,
     *,
     removes_photo: bool = False,
-    drawn_from: int | None,
+    version: int | None,
     by: Person,
 ) -> None:
     """Save the card of a unit. Its photo is kept unless it is replaced, removed, or the brand is cleared.
 
     The log lists only changes of the two texts; a new photo got its own entry when it was stored.
     """
-    unit.check_version(drawn_from)
+    unit.check_version(version)
     if photo and not brand:
         raise RuleBroken("请填写特色项目，照片才能保存。", "brand")
     changes = apply_changes(unit, {"brand": brand, "brand_text": brand_text})
@@ -46,7 +46,7 @@ def save_pledge(member: Member, pledge: str, *, by: Person) -> None:
         audit_log("member.pledge_given" if pledge else "member.pledge_withdrawn", by=by, about=member)
 
 
-def enter_pledge(member: Member, pledge: str, *, drawn_from: int | None, by: Person) -> None:
+def enter_pledge(member: Member, pledge: str, *, version: int | None, by: Person) -> None:
     """Save a pledge from a form. Raises VersionConflict, so that a stale form cannot bring a withdrawn card back."""
-    member.check_version(drawn_from)
+    member.check_version(version)
     save_pledge(member, pledge, by=by)

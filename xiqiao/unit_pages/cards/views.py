@@ -126,7 +126,7 @@ def edit_brand(unit_id: int) -> Response:
     require("keep_brand", unit_or_404(unit_id))
     upload = inspect_upload(only_images=True)
     unit = unit_or_404(unit_id)  # loaded again, because inspecting the upload ends the transaction
-    form = BrandForm.drawn(unit)
+    form = BrandForm.for_record(unit)
     if unit.brand_photo_id is None:
         form.drop("removes_photo")
     return form_view(
@@ -136,7 +136,7 @@ def edit_brand(unit_id: int) -> Response:
             brand=form.brand.data,
             brand_text=form.brand_text.data,
             removes_photo=form.data.get("removes_photo", False),
-            drawn_from=form.version.data,
+            version=form.version.data,
             by=current_user,
             photo=store_upload(upload),
         ),
@@ -194,10 +194,10 @@ def board(unit_id: int) -> Response:
 def own_pledge() -> Response:
     require("give_pledge")
     member = one_or_404(visible_members(current_user), current_user.member_id)
-    form = PledgeForm.drawn(member)
+    form = PledgeForm.for_record(member)
     return form_view(
         form,
-        lambda: enter_pledge(member, form.pledge.data, drawn_from=form.version.data, by=current_user),
+        lambda: enter_pledge(member, form.pledge.data, version=form.version.data, by=current_user),
         "已写好，可以打印。什么时候不想展示了，按“撤下”。",
         (url_for("display.pledges"), "党员三亮"),
         record=member,
@@ -213,12 +213,12 @@ def edit_pledge(member_id: int) -> Response:
     """Enter a pledge for a member. The form keeps no draft, which would bring the tick of consent back."""
     member = one_or_404(members_with_branch(), member_id)
     require("enter_pledge", member)
-    form = _EnteredPledgeForm.drawn(member)
+    form = _EnteredPledgeForm.for_record(member)
     form.pledge.label.text = "本人的承诺"
     board_link = (url_for("display.board", unit_id=member.branch_id or 0), "公示栏")
     return form_view(
         form,
-        lambda: enter_pledge(member, form.pledge.data, drawn_from=form.version.data, by=current_user),
+        lambda: enter_pledge(member, form.pledge.data, version=form.version.data, by=current_user),
         f"已写好：{member.name}。",
         board_link if member.is_present else (url_for("display.pledges"), "党员三亮"),
         record=member,
