@@ -55,7 +55,7 @@ def newcomers(role: Role, count: int) -> list[str]:
 
 
 def new_cards(count: int) -> list[str]:
-    """Issue personal cards, each in another branch, and return their addresses."""
+    """Issue personal cards, each in another branch, and return their URLs."""
     office = db.session.scalars(select(Account).where(Account.login == "zhou")).one()
     members = one_of_each_branch(count)
     for member in members:

@@ -147,7 +147,7 @@ def measured(office: Browser, content: bytes, others: Others) -> dict[str, Step]
 
 
 def confirmed(office: Browser, content: bytes, others: Others) -> tuple[str, dict[str, Step]]:
-    """Upload, wait for the preview, compare anew, confirm: the address of the batch, and the steps."""
+    """Upload, wait for the preview, compare anew, confirm: the URL of the batch, and the steps."""
     steps: dict[str, Step] = {}
     with others.during(steps, "received"):
         sent = office.upload("/imports/members/new", content, "名册.xlsx", day="2026-1-1")

@@ -242,7 +242,7 @@ def marks(sheet: int, number: int, indicators: Sequence[Indicator]) -> Iterator[
 
 
 def known_rounds() -> dict[str, Any]:
-    """Return ids of rounds, stations and sheets that the measured addresses need."""
+    """Return ids of rounds, stations and sheets that the measured URLs need."""
     rounds = dict(db.session.execute(select(Round.title, Round.id)).all())
     small, great, scored, ready = (rounds[title] for title in (SMALL, GREAT, SCORED, WAITING))
     drafts = select(ScoreSheet).where(ScoreSheet.state == SheetState.DRAFT).join(ScoreSheet.station)

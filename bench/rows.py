@@ -44,7 +44,7 @@ class Row:
         return browser.request("GET", path, more=self.headers(known))
 
     def asked(self, known: Known) -> tuple[str, dict[str, str] | None]:
-        """Return the address, and the fields of a POST."""
+        """Return the URL, and the fields of a POST."""
         names = {**known, **({self.uses_up: known[self.uses_up].pop()} if self.uses_up else {})}
         fields = self.post(names) if self.post is not None else None
         return self.path.format(**names), fields

@@ -59,7 +59,7 @@ def _scan(page_count: int, size: tuple[int, int]) -> bytes:
 
 
 def _attach(scan: bytes) -> str:
-    """Begin a record of 东一 with this scan, and return the address that splits it."""
+    """Begin a record of 东一 with this scan, and return the URL that splits it."""
     meeting = started()
     add_book_pages(meeting, [Received("记录本.pdf", inspect(scan, "记录本.pdf"))], by=account("feng"), at=now())
     db.session.flush()

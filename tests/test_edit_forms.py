@@ -1,6 +1,6 @@
-"""Every form whose address ends in /edit: saving it unchanged changes nothing, and a typed text is stored.
+"""Every form whose URL ends in /edit: saving it unchanged changes nothing, and a typed text is stored.
 
-A new form is found by its address. If the cast has no row for it, add one in `furnish`.
+A new form is found by its URL. If the cast has no row for it, add one in `furnish`.
 """
 
 import lxml.html
@@ -49,7 +49,7 @@ EXEMPT_FIELDS = {
     ("vote.correct", "returned"): "counts ballot papers, which a show of hands lacks",
     **{("round.edit", f"numbers_{step}"): "counts only for a tie-breaker by indicators" for step in range(1, 5)},
 }
-#: Arguments of the addresses for which the newest row of a table will not do.
+#: Arguments of the URLs for which the newest row of a table will not do.
 EXAMPLES = {
     "event.edit": select(Event.id.label("event_id")).where(Event.is_whole_day).order_by(Event.id.desc()),
     "lecture.ask": select(Event.id.label("event_id")).where(Event.asked_at.is_not(None)).order_by(Event.id),
@@ -76,7 +76,7 @@ def furnish():
 
 
 def example_path(rule):
-    """Return the address for the rule's example, or else for the newest row of the model that its argument names."""
+    """Return the URL for the rule's example, or else for the newest row of the model that its argument names."""
     query = EXAMPLES.get(rule.endpoint)
     if query is None:
         argument = "".join(rule.arguments)

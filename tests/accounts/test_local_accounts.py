@@ -273,14 +273,14 @@ def test_manager_creates_accounts_with_roles_for_secretaries_below_town_level(ma
 def test_manager_grants_only_local_roles_below_the_town(manager, in_db):
     with in_db:
         account("hebo").unit = unit("西樵镇")
-        address = f"/accounts/{account('hebo').id}/grants/new"
+        url = f"/accounts/{account('hebo').id}/grants/new"
         ids = {name: unit(name).id for name in ("东一", "党建办", "西樵镇")}
     refused = [(role.value, ids["东一"]) for role in Role if role not in HER_ROLES]
     refused += [("secretary", ids["党建办"]), ("secretary", ids["西樵镇"]), ("secretary", 0)]
     for role, unit_id in refused:
         manager.post("/accounts/new", status=422, name="钟新", role=role, unit_id=unit_id)
-        manager.post(address, status=422, role=role, unit_id=unit_id, since=today(), reason="分工")
-    manager.fill_in(address, role="secretary", unit_id=ids["东一"], reason="分工")
+        manager.post(url, status=422, role=role, unit_id=unit_id, since=today(), reason="分工")
+    manager.fill_in(url, role="secretary", unit_id=ids["东一"], reason="分工")
     with in_db:
         [grant_id] = [grant.id for grant in grants_of(account("hebo").id) if grant.role is Role.SECRETARY]
     manager.fill_in(f"/grants/{grant_id}/end", reason="选错了")
@@ -314,13 +314,13 @@ def test_granting_a_non_local_role_clears_a_password_set_with_a_slip_from_the_ma
     impostor.fill_in("/me/password", current=FRESH, password=changed, repeated=changed)
     spare_code = slip(manager, "feng")
     if role == "delegated":
-        giver, address = manager, f"/me/grants/{in_db(lambda: grant_of('lin').id)}/delegation"
+        giver, url = manager, f"/me/grants/{in_db(lambda: grant_of('lin').id)}/delegation"
         values = {"login": "feng", "since": soon(3), "until": soon(5)}
     else:
-        giver, address = visitor("aan"), f"/accounts/{in_db(lambda: account('feng').id)}/grants/new"
+        giver, url = visitor("aan"), f"/accounts/{in_db(lambda: account('feng').id)}/grants/new"
         values = {"role": role}
-    assert WARNING in giver.open(address)
-    assert "冯月好要用系统管理员" in giver.open(giver.fill_in(address, reason="分工", **values).location)
+    assert WARNING in giver.open(url)
+    assert "冯月好要用系统管理员" in giver.open(giver.fill_in(url, reason="分工", **values).location)
     if role == "judge":
         in_db(lambda: appointed(planned(), "feng"))
 

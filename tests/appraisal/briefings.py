@@ -19,7 +19,7 @@ NOTE, ITEM_NOTE, FILE_NAME, REASON, SELF_SCORE = "增设了食堂", "台账在�
 
 
 def add_application(station_id: int, number: str = "1") -> str:
-    """Give the station words and a file, let its round show them, and return the judges' address of the file."""
+    """Give the station words and a file, let its round show them, and return the judges' URL of the file."""
     station = whole(station_id)
     station.round.briefs_judges = True
     station.note = NOTE
@@ -32,7 +32,7 @@ def add_application(station_id: int, number: str = "1") -> str:
 
 
 def two_rounds() -> str:
-    """Sign round 1 with deductions at item 3, and begin round 2 with station 4. Return the address of its file."""
+    """Sign round 1 with deductions at item 3, and begin round 2 with station 4. Return the URL of its file."""
     short_round(Guest("何佩珊", None)).briefs_judges = True
     db.session.commit()
     hand_in(reason=REASON)

@@ -62,12 +62,12 @@ UNSEEN = re.compile(r"<(script|svg|template)\b.*?</\1>|<!--.*?-->", re.DOTALL)
 #: Elements with something that people follow or see beside the text.
 SPOKEN = re.compile(r"<(a|form|input|option)\b([^>]*)>")
 BLOCK = re.compile(r"</?(?:p|div|li|tr|h\d|dt|dd|section|summary|option|form|label|button|fieldset|caption)\b[^>]*>")
-#: Random parts of addresses, and checksums.
+#: Random parts of URLs, and checksums.
 RANDOM = re.compile(r"(?<![\w-])(?=[\w-]*\d)(?=[\w-]*[a-z])(?:[\w-]{12,}|[0-9a-f]{8}(?![\w-]))|(?<=\?v=)\w+", re.ASCII)
 
 
 def text_of(html):
-    """Return the lines of a page, with its addresses and filled fields."""
+    """Return the lines of a page, with its URLs and filled fields."""
 
     def spoken(match):
         tag, attributes = match[1], dict(re.findall(r'([\w-]+)="([^"]*)"', match[2]))

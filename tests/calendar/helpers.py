@@ -222,8 +222,8 @@ def qr_code(url):
 
 def assert_light(reader, page):
     """Check that a page suits an old phone: at most 800 elements, and 14 KB gzipped together with its style sheet."""
-    address = re.search(r'/assets/[^"]+app\.css', page.html)[0]
-    style = apart(reader.client.get, address, headers={"Accept-Encoding": "gzip"})
+    url = re.search(r'/assets/[^"]+app\.css', page.html)[0]
+    style = apart(reader.client.get, url, headers={"Accept-Encoding": "gzip"})
     assert len(gzip.compress(page.html.encode(), compresslevel=9)) + len(style.data) <= 14 * 1024
     assert len(page.document.elements) <= 800
 

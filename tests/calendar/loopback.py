@@ -10,7 +10,7 @@ from werkzeug.serving import make_server
 
 @contextmanager
 def served(application):
-    """Serve a WSGI application, and yield its address."""
+    """Serve a WSGI application, and yield its URL."""
     server = make_server("127.0.0.1", 0, application, threaded=True)
     thread = threading.Thread(target=server.serve_forever, args=(0.02,))
     thread.start()
@@ -23,7 +23,7 @@ def served(application):
 
 
 class SyncClient:
-    """vdirsyncer, which keeps a folder of events in step with the feed at an address; run here, it starts in no time."""
+    """vdirsyncer, which keeps a folder of events in step with the feed at a URL; run here, it starts in no time."""
 
     def __init__(self, url, folder):
         self.items, self.config = folder / "items", folder / "config"

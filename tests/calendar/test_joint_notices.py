@@ -28,7 +28,7 @@ def no_other_events(context):
 
 
 def invite(own_day=DAY):
-    """Return the joint day, its address, and the own day of 东一."""
+    """Return the joint day, its URL, and the own day of 东一."""
     joint = published(
         "西一", DAY, audience=["西一", "东一", "东二"], co_holders=[unit("东一"), unit("东二")], wants_reply=True
     )

@@ -25,7 +25,7 @@ def test_calendar_defaults_to_town_events_for_the_office_and_own_events_for_othe
         assert ("本支部的会" in page, "别的支部的会" in page) == (True, False), view
 
 
-ADDRESSES = {
+URLS = {
     "/month/2026/13": 404, "/month/2026/0": 404, "/month/0/5": 404, "/month/1999/12": 404, "/month/2000/1": 200,
     "/month/2100/12": 200, "/month/2101/1": 404, f"/month/{10**30}/1": 404, "/week/2026/2/30": 404, "/week/0/1/1": 404,
     "/week/2100/12/31": 200, "/year/0": 404, "/year/2100": 200, "/day/2026/2/30": 404, "/day/2026/11/5": 200,
@@ -38,7 +38,7 @@ ADDRESSES = {
 
 def test_calendar_urls_with_impossible_dates_or_ids_return_404(visitor):
     lin = visitor("lin")
-    for path, status in ADDRESSES.items():
+    for path, status in URLS.items():
         lin.open(f"/calendar{path}", status=status)
 
 
@@ -121,7 +121,7 @@ def test_bulk_move_started_from_a_calendar_entry_includes_only_its_events(visito
         published(name, day, title="主题党日", starts="15:00", **invited("谭永福"))
     repeat("西樵镇", units=["东一", "东二"], since=day, until=day, starts="15:45", title="学习")
     zhou = visitor("zhou")
-    assert "15:00" in zhou.open("/calendar/day/2030/3/5?scope=town"), "an address without a circle has all"
+    assert "15:00" in zhou.open("/calendar/day/2030/3/5?scope=town"), "a URL without a circle has all"
     assert "15:00" not in zhou.open("/calendar/day/2030/3/5?number=2")
     lines = links_on(zhou.open(f"/calendar?scope=town&day={day}"), "/calendar/day/2030/3/5")
     acts = [zhou.open(links_on(zhou.open(line), "/calendar/acts/new/move")[0]) for line in lines]

@@ -47,18 +47,18 @@ def test_every_workbook_is_legible_on_a4(visitor, in_db):
         reported()
         begun()
         db.session.commit()
-        addresses = [f"/imports/{kind}/{page}" for kind in importers() for page in ("template", "list")]
-    addresses += [filled(rule, values) for method, rule, _, values in rows() if rule.endswith(".xlsx")]
+        urls = [f"/imports/{kind}/{page}" for kind in importers() for page in ("template", "list")]
+    urls += [filled(rule, values) for method, rule, _, values in rows() if rule.endswith(".xlsx")]
     office = visitor("lin").client
-    answers = {address: office.get(address) for address in addresses}
-    books = {address: answer.data for address, answer in answers.items() if answer.status_code == 200}
+    answers = {url: office.get(url) for url in urls}
+    books = {url: answer.data for url, answer in answers.items() if answer.status_code == 200}
     assert len(books) > 30
     for columns in (18, 28, 44):  # score tables are as wide as the office makes them
         heads = ["站点", *["党群服务阵地建设规范"] * columns]
         books[columns] = write_workbook([Sheet("表", heads, [["樵东村党群服务中心", *[9.55] * columns]])])
     illegible = [
-        (address, sheet.title, printed_size(sheet), sheet.page_setup.fitToWidth)
-        for address, content in books.items()
+        (url, sheet.title, printed_size(sheet), sheet.page_setup.fitToWidth)
+        for url, content in books.items()
         for sheet in load_workbook(io.BytesIO(content))
         if printed_size(sheet) < 7 or sheet.page_setup.fitToWidth > 2
     ]

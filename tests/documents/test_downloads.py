@@ -56,8 +56,8 @@ def test_importing_an_empty_template_gives_no_warning_except_that_it_has_no_rows
 def test_list_download_needs_import_permission_and_is_logged(visitor, in_db):
     office = visitor("lin")
 
-    def download(address):
-        answer = office.client.get(f"/imports/{address}")
+    def download(url):
+        answer = office.client.get(f"/imports/{url}")
         rows = load_workbook(io.BytesIO(answer.data)).active.values
         return unquote(answer.headers["Content-Disposition"].split("''")[1]), sum(map(any, rows)) - 1
 

@@ -63,9 +63,9 @@ def handed_over(login, heir, since=None):
     return sent
 
 
-def confirmed(address):
+def confirmed(url):
     """Confirm a handover that was sent on its page."""
-    confirm_handover(one_or_404(all_handovers(), int(address.rpartition("/")[2])), by=account("aan"), at=clock.now())
+    confirm_handover(one_or_404(all_handovers(), int(url.rpartition("/")[2])), by=account("aan"), at=clock.now())
 
 
 def withdraw(handover):
@@ -81,5 +81,5 @@ def die(login):
 
 
 def elect(office, name, on=None):
-    """Enter the election of a 书记 of 樵东村, and return the address to which it leads."""
+    """Enter the election of a 书记 of 樵东村, and return the URL to which it leads."""
     return office.fill_in("/units/3/term", began_on=on or today(), basis="西樵委〔2026〕9号", secretary=name).location

@@ -23,7 +23,7 @@ OTHERS_PASSWORD = {"密码": "请本人修改，或者用新的激活条重设"}
 
 
 def keys_on(page):
-    """Map each listed key to the address of its link, or else to its advice."""
+    """Map each listed key to the URL of its link, or else to its advice."""
     rows = re.findall(r'<dt>(.*?)</dt><dd>(?:<a[^>]* href="(.*?)"|(.*?)</dd>)', page.html.partition(HEADING)[2])
     return {name: url or advice for name, url, advice in rows}
 

@@ -93,13 +93,13 @@ def post_file(person, kind, content, name="名册.xlsx", **fields):
 
 
 def read(app, path):
-    """Read the batch at this address, as the worker does."""
+    """Read the batch at this URL, as the worker does."""
     with app.app_context():
         read_batch(int(path.rsplit("/", 1)[1]))
 
 
 def uploaded(person, content, kind="members", **fields):
-    """Upload a list on its page, have it read, and return the address of its batch."""
+    """Upload a list on its page, have it read, and return the URL of its batch."""
     path = post_file(person, kind, content, **fields).location
     read(person.app, path)
     return path

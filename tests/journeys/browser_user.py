@@ -69,7 +69,7 @@ class BrowserUser:
         self.errors: list[str] = []
         self.forgiven: tuple[str, ...] = ()  # what the browser may say in this story
         self.context: BrowserContext = browser.new_context(
-            base_url=house.address, viewport=measures(size), locale="zh-CN", timezone_id="Asia/Shanghai", **options
+            base_url=house.url, viewport=measures(size), locale="zh-CN", timezone_id="Asia/Shanghai", **options
         )
         self.context.add_init_script(BROWSER_SCRIPT)
         self.context.set_default_timeout(PATIENCE_MS)
@@ -96,7 +96,7 @@ class BrowserUser:
             self.errors.append(f"{response.status} from {response.url}")
 
     def _asked(self, request: Request) -> None:
-        if not request.url.startswith((self.house.address, "data:", "blob:")):
+        if not request.url.startswith((self.house.url, "data:", "blob:")):
             self.errors.append(f"request to another host: {request.url}")
 
     @contextmanager
@@ -245,12 +245,12 @@ def let_in(context: BrowserContext, house: Server, login: str) -> None:
     name = house.app.config["SESSION_COOKIE_NAME"]
     cookie = visitor.client.get_cookie(name)
     assert cookie
-    session = {"name": name, "value": cookie.value, "url": house.address}
+    session = {"name": name, "value": cookie.value, "url": house.url}
     # That of the device outlives the browser, as the door gives it.
     device = {
         "name": DEVICE_COOKIE,
         "value": secrets.token_urlsafe(24),
-        "url": house.address,
+        "url": house.url,
         "expires": machine_time() + 3600,
     }
     context.add_cookies([session, device])

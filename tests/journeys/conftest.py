@@ -45,7 +45,7 @@ def house() -> Iterator[Server]:
 @pytest.fixture
 def by_name(house: Server) -> None:
     """Serve by a host name without https, as in the network of an office."""
-    house.address = f"http://xiqiao.test:{house.server.server_port}"
+    house.url = f"http://xiqiao.test:{house.server.server_port}"
 
 
 @pytest.fixture

@@ -14,13 +14,13 @@ from tests.support.browser import chromium
 @contextmanager
 def phone_behind_gateway(browser, folder, story, prefix, **options):
     port = gateway.free_port()
-    address = f"https://{gateway.NAME}:{port}{prefix}"
+    url = f"https://{gateway.NAME}:{port}{prefix}"
     arguments = [*ARGUMENTS, *gateway.make_certificate(folder)]
     with (
-        closing(Server(replace(engines.fresh("sqlite"), public=True, public_url=address))) as server,
-        gateway.running(folder, port=port, prefix=prefix, upstream=server.address),
+        closing(Server(replace(engines.fresh("sqlite"), public=True, public_url=url))) as server,
+        gateway.running(folder, port=port, prefix=prefix, upstream=server.url),
         browser.browser_type.launch(executable_path=chromium(), args=arguments) as trusting,
     ):
-        server.address = address
+        server.url = url
         with closing(BrowserUser(trusting, server, story, PHONE, has_touch=True, is_mobile=True, **options)) as user:
             yield user

@@ -92,7 +92,7 @@ def test_arrivals_of_a_branch_of_thirty_are_recorded_in_three_taps(walker, house
     feng.sees("实到 28 人，缺席 2 人")
 
 
-def test_back_shows_the_month_of_the_address_or_the_failure(walker):
+def test_back_shows_the_month_of_the_url_or_the_failure(walker):
     hebo = walker("hebo").open("/calendar/month/2027/1")
     hebo.forgiven = ("502",)
     main = hebo.page.locator("#main")

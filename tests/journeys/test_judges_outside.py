@@ -25,9 +25,9 @@ def switch(house, is_on):
 
 @pytest.fixture
 def slips(house):
-    """Turn the server into the public one, and return the addresses of two judges' slips by login."""
+    """Turn the server into the public one, and return the URLs of two judges' slips by login."""
     prepare(house.app, *SHORT)
-    house.app.config.update(OUTWARD=True, PUBLIC_URL=house.address)
+    house.app.config.update(OUTWARD=True, PUBLIC_URL=house.url)
     switch(house, True)
     with house.app.test_request_context():
         round_, urls = loaded(1), {}

@@ -21,7 +21,7 @@ SAVED, TYPED, LAST = "会议学习了公报。", "大家讨论了修路的事，
 def own_browser(browser, house, profile):
     """A browser process of its own whose profile stays on the disk, as on a clerk's computer."""
     context = browser.browser_type.launch_persistent_context(
-        profile, executable_path=chromium(), args=ARGUMENTS, base_url=house.address, locale="zh-CN"
+        profile, executable_path=chromium(), args=ARGUMENTS, base_url=house.url, locale="zh-CN"
     )
     context.add_init_script(BROWSER_SCRIPT)
     context.set_default_timeout(PATIENCE_MS)

@@ -27,7 +27,7 @@ PAGES = {
 FRAME = """() => {
   document.body.innerHTML = '<iframe frameborder="0"></iframe>';
   const { contentDocument } = document.querySelector('iframe');
-  contentDocument.open();  // it has the page's address from now on
+  contentDocument.open();  // it has the page's URL from now on
   contentDocument.close();
 }"""
 #: Return what cannot be reached or read in a frame of this size and look. All folds are opened.

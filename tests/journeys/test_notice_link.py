@@ -60,7 +60,7 @@ def test_remembered_member_answers_a_notice_with_one_tap(phone):
     phone.press("改为请假")
     phone.sees("已回复请假")
     phone.step("excused")
-    assert [address for address in requests if code in address] == []
+    assert [url for url in requests if code in url] == []
 
 
 def share_phone(phone, *names):

@@ -18,10 +18,10 @@ def test_photographs_uploaded_from_a_phone_appear_on_the_desktop_page(walker, ho
     feng = walker("feng").open(f"/meetings/{record}/files")
     feng.press("生成二维码")
     expect(feng.page.get_by_alt_text("手机上传页面的二维码")).to_be_visible()
-    address = re.search(r"/u/[\w-]+", feng.page.locator("#phone .digest").inner_text())
-    assert address
+    url = re.search(r"/u/[\w-]+", feng.page.locator("#phone .digest").inner_text())
+    assert url
     feng.step("code")
-    phone = walker(size=PHONE, has_touch=True).open(address[0])
+    phone = walker(size=PHONE, has_touch=True).open(url[0])
     phone.arrives("拍照上传")
     phone.step("phone")
     for numbers in ((1, 2), (3,)):

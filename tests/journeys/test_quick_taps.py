@@ -97,7 +97,7 @@ NAMES = [page["name"] for page in PAGES]
 HEICS = [{"name": f"{name}.heic", "mimeType": "image/heic", "buffer": b"\0\0\0\x18ftypheic"} for name in "子丑"]
 UPLOADED = select(File.name).where(File.name.startswith("IMG")).order_by(File.id)
 CAPTION, CAPTIONS = "#words-1", select(RecordFile.words).order_by(RecordFile.id)
-#: The page, its file field, and the end of the address of the uploads.
+#: The page, its file field, and the end of the URL of the uploads.
 UPLOAD_ROWS = {
     "photographs": (places.questions, "#photo", "/photographs"),
     "attachments": (places.attachments, "#file", "/files"),

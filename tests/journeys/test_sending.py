@@ -42,7 +42,7 @@ def test_button_shows_progress_at_once_and_ignores_a_second_press(walker, house)
             assert says in person.page.evaluate(PRESS_TWICE, name), name
             person.look(name)
         expect(person.page.get_by_text(says)).to_have_count(0)
-        assert asked.count(f"{house.address}{path}") == 1, (name, asked)
+        assert asked.count(f"{house.url}{path}") == 1, (name, asked)
 
 
 def test_back_button_returns_to_the_page_that_a_form_was_submitted_from(walker, house):

@@ -59,10 +59,10 @@ def test_printed_url_is_reachable_from_the_network(monkeypatch):
     monkeypatch.setenv("HOST", "0.0.0.0")
     for said, address in (("10.0.0.8 fd00::2", "10.0.0.8"), ("", "这台机器的地址")):
         monkeypatch.setattr(systemd.subprocess, "run", lambda *_, said=said, **__: SimpleNamespace(stdout=said))
-        assert f"http://{address}:" in launcher.address_text()
+        assert f"http://{address}:" in launcher.url_text()
     monkeypatch.setenv("HOST", "fd00::2")
     monkeypatch.setattr(launcher, "is_demo", lambda: False)
-    assert launcher.address_text() == "http://[fd00::2]:5000/"
+    assert launcher.url_text() == "http://[fd00::2]:5000/"
 
 
 def test_secret_key_is_created_once_with_mode_600(tmp_path):

@@ -21,7 +21,7 @@ from xiqiao.meetings.duties.queries import board_of, year_of
 
 @pytest.fixture
 def second(settings, tmp_path):
-    """Another machine: it has the key, the address of the database and the files, and nothing else."""
+    """Another machine: it has the key, the URL of the database and the files, and nothing else."""
     (tmp_path / "files").symlink_to(settings.files_folder)
     settings.files_folder.mkdir(exist_ok=True)
     database = f"{settings.database_url}{'&' if '?' in settings.database_url else '?'}application_name=second"

@@ -104,7 +104,7 @@ def planned(milestones=((30, "完成设计"), (90, "完工验收")), to="樵东�
 
 
 def step_url(in_db, key):
-    """Return the address of the next step."""
+    """Return the URL of the next step."""
     step = in_db(lambda: next_step(load(key).steps).id)
     return f"/matters/{key}/steps/{step}"
 

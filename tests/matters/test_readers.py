@@ -37,12 +37,12 @@ LOOKING = ("wen", "hebo", "ashen", "jie", "ji", "chen", "mai", "feng", "liang", 
 PLAIN = "路灯要修"
 
 
-def press(person, address, page="", **said):
+def press(person, url, page="", **said):
     """Send the form of a page with its proposed values, and plain words in empty required fields."""
-    shown = person.open(page or address)
-    fields = shown.form(address)["fields"]
+    shown = person.open(page or url)
+    fields = shown.form(url)["fields"]
     empty = {name: PLAIN for name in ("title", "text", "goal") if fields.get(name) == ""}
-    return person.submit(shown, address, status=303, **(empty | said)).location
+    return person.submit(shown, url, status=303, **(empty | said)).location
 
 
 def tell():
@@ -63,7 +63,7 @@ def tell():
 
 
 def step(in_db, key):
-    return {"address": step_url(in_db, key), "page": f"/matters/{key}"}
+    return {"url": step_url(in_db, key), "page": f"/matters/{key}"}
 
 
 def press_everything(visitor, in_db, keys, receipt):
@@ -97,8 +97,8 @@ def press_everything(visitor, in_db, keys, receipt):
 PLACES = ("/matters", "/projects", "/outreach", "/tasks", "/visits", "/town", "/log", "/network")
 
 
-def addresses(matters, village):
-    """Yield the addresses of all pages on matters, and of searches for each word."""
+def urls(matters, village):
+    """Yield the URLs of all pages on matters, and of searches for each word."""
     year = today().year
     yield from ("/", "/matters?state=all", "/matters/list.xlsx?state=all", f"/projects/{year}/list.xlsx")
     yield from (f"/outreach/{village}", f"/projects/{year}/{today().month}")
@@ -132,7 +132,7 @@ def leaks(visitor, pages, logins):
 
 def test_no_matter_text_leaks_to_other_readers_after_any_action(visitor, in_db):
     keys, village, receipt = in_db(tell)
-    pages = dict.fromkeys(addresses(press_everything(visitor, in_db, keys, receipt), village))
+    pages = dict.fromkeys(urls(press_everything(visitor, in_db, keys, receipt), village))
     assert leaks(visitor, pages, LOOKING) == set()
 
 

@@ -52,7 +52,7 @@ LAST = date(today().year - 1, 6, 30)
 
 
 def lines(account, action):
-    """Return title, detail, address and deadline of the lines of a dashboard that have this button."""
+    """Return title, detail, URL and deadline of the lines of a dashboard that have this button."""
     return [(line.title, line.detail, line.url, line.due) for line in lines_of(account) if line.action == action]
 
 

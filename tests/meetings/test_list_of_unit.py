@@ -32,13 +32,13 @@ def numbers_in(text):
 
 
 def test_link_keeps_its_unit_on_each_page_in_the_filter_and_in_the_download(lin, in_db, monkeypatch):
-    (address,) = links_on(lin.open(f"/units/{unit_id(in_db, '樵东村')}"), "/meetings?")
-    fields = lin.open(address).form("/meetings")["fields"]
+    (url,) = links_on(lin.open(f"/units/{unit_id(in_db, '樵东村')}"), "/meetings?")
+    fields = lin.open(url).form("/meetings")["fields"]
     assert numbers_in(lin.client.get("/meetings", query_string=fields | {"year": "2026"}).text) == "12"
     monkeypatch.setattr(views, "paginate", partial(paginate, size=1))
-    first_page = lin.open(address)
-    (next_address,) = (link for link in links_on(first_page, "/meetings?") if "number=2" in link)
-    assert [numbers_in(page.html) for page in (first_page, lin.open(next_address))] == ["2", "1"]
+    first_page = lin.open(url)
+    (next_url,) = (link for link in links_on(first_page, "/meetings?") if "number=2" in link)
+    assert [numbers_in(page.html) for page in (first_page, lin.open(next_url))] == ["2", "1"]
     (download,) = (link for link in links_on(first_page) if ".xlsx" in link)
     assert numbers_in(str(list(load_workbook(io.BytesIO(lin.client.get(download).data)).active.values))) == "12"
     (entry,) = in_db(lambda: logged("access."))

@@ -26,7 +26,7 @@ def stations(rows):
 
 
 def bring(office, content, kind="members", heading="都读好了"):
-    """Import a list with one answer at most, and return the address of its batch."""
+    """Import a list with one answer at most, and return the URL of its batch."""
     path = uploaded(office, content, kind)
     if heading not in office.open(path):
         assert heading in answered_page(office, path)

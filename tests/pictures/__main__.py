@@ -13,5 +13,5 @@ path = chromium() or sys.exit("没有 Chromium。Chromium is missing: apt-get in
 with sync_playwright() as playwright:
     browser = playwright.chromium.launch(executable_path=path, args=["--no-sandbox"])
     for pictures, folder in ((readmes, "docs"), (manuals, "static/manuals")):
-        with demonstration() as address:
-            pictures.take_pictures(browser, address, ROOT / folder)
+        with demonstration() as base_url:
+            pictures.take_pictures(browser, base_url, ROOT / folder)

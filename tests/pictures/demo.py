@@ -27,11 +27,11 @@ PUBLIC_URL = "https://huodong.example/"
 
 @contextmanager
 def demonstration() -> Iterator[str]:
-    """Start a copy of the default demonstration, which is built once in a run, and yield its address."""
+    """Start a copy of the default demonstration, which is built once in a run, and yield its URL."""
     with tempfile.TemporaryDirectory() as folder:
         shutil.copytree(once("demonstration", _build), folder, dirs_exist_ok=True)
-        with _launched(folder) as address:
-            yield address
+        with _launched(folder) as base_url:
+            yield base_url
 
 
 def _build() -> str:
@@ -42,7 +42,7 @@ def _build() -> str:
 
 @contextmanager
 def _launched(folder: str) -> Iterator[str]:
-    """Start the launcher as `make run` does, and yield the address that it prints once the demonstration is ready."""
+    """Start the launcher as `make run` does, and yield the URL that it prints once the demonstration is ready."""
     inherited = {name: value for name, value in os.environ.items() if name not in ("SIZE", "DEMO", "DATABASE_URL")}
     environment = inherited | {"XIQIAO_INSTANCE": folder, "HOST": "127.0.0.1", "PORT": str(free_port())}
     environment["XIQIAO_PUBLIC_URL"] = PUBLIC_URL
@@ -56,7 +56,7 @@ def _launched(folder: str) -> Iterator[str]:
 
 
 @contextmanager
-def behind_door(browser: Browser, address: str, role: str, viewport: dict[str, int] = PHONE) -> Iterator[Page]:
+def behind_door(browser: Browser, base_url: str, role: str, viewport: dict[str, int] = PHONE) -> Iterator[Page]:
     """Yield the page that a door opens, without the demonstration's strip."""
     with browser.new_context(viewport=viewport, device_scale_factor=PICTURE_DENSITY, locale="zh-CN") as context:
         context.add_init_script(
@@ -66,7 +66,7 @@ def behind_door(browser: Browser, address: str, role: str, viewport: dict[str, i
             context.add_init_script(BROWSER_SCRIPT)
         context.set_default_timeout(1000 * PATIENCE)
         page = context.new_page()
-        page.goto(address)
+        page.goto(base_url)
         page.get_by_role("button", name=role).click()
         page.wait_for_url(lambda url: "/sign-in" not in url)
         yield page

@@ -20,23 +20,23 @@ def control(page: Page, label: str) -> Locator:
     return controls.filter(has_text=re.compile(rf"^\s*{label}")).first
 
 
-def _switch_to(page: Page, address: str, login: str) -> None:
+def _switch_to(page: Page, base_url: str, login: str) -> None:
     page.context.clear_cookies()
-    page.goto(address)
+    page.goto(base_url)
     page.locator(f"button[value={login}]").evaluate("button => button.click()")  # it is in a fold
     page.wait_for_url(lambda url: "/sign-in" not in url)
 
 
-def take_pictures(browser: Browser, address: str, folder: Path) -> None:
+def take_pictures(browser: Browser, base_url: str, folder: Path) -> None:
     """Save the pictures. Raises an error of Playwright if a step cannot be done."""
     camera = Camera(folder)
     for job in (_write_minutes, _plan_party_days, _hold_party_day, _begin_round, _finish_round):
-        job(browser, address, camera)
+        job(browser, base_url, camera)
 
 
-def _write_minutes(browser: Browser, address: str, camera: Camera) -> None:
-    with behind_door(browser, address, "Clerk:", COMPUTER) as page:
-        page.goto(f"{address}meetings")
+def _write_minutes(browser: Browser, base_url: str, camera: Camera) -> None:
+    with behind_door(browser, base_url, "Clerk:", COMPUTER) as page:
+        page.goto(f"{base_url}meetings")
         camera.shoot("meetings-1", control(page, "记录会议"))
         control(page, "记录会议").click()
         press(page, "填入一份示例记录")
@@ -62,15 +62,15 @@ def _write_minutes(browser: Browser, address: str, camera: Camera) -> None:
         page.get_by_text("待温家兴确认").first.wait_for()
 
         page.set_viewport_size(PHONE)
-        _switch_to(page, address, "wen")
+        _switch_to(page, base_url, "wen")
         camera.shoot("meetings-6", control(page, "请确认会议记录"))
         control(page, "请确认会议记录").click()
         camera.shoot("meetings-7", control(page, "确认定稿"))
 
 
-def _plan_party_days(browser: Browser, address: str, camera: Camera) -> None:
-    with behind_door(browser, address, "Office:", COMPUTER) as page:
-        page.goto(f"{address}calendar")
+def _plan_party_days(browser: Browser, base_url: str, camera: Camera) -> None:
+    with behind_door(browser, base_url, "Office:", COMPUTER) as page:
+        page.goto(f"{base_url}calendar")
         camera.shoot("calendar-1", control(page, "管理活动"))
         control(page, "管理活动").click()
         control(page, "系列活动、").click()
@@ -87,7 +87,7 @@ def _plan_party_days(browser: Browser, address: str, camera: Camera) -> None:
         )
         press(page, "预览日期")
         camera.shoot("calendar-5", control(page, "确认日期并保存"))
-        page.goto(f"{address}calendar/guides")
+        page.goto(f"{base_url}calendar/guides")
         page.locator("main .cards a[href^='/calendar/guides/']").first.click()
         control(page, "修改").click()
         camera.shoot(
@@ -95,9 +95,9 @@ def _plan_party_days(browser: Browser, address: str, camera: Camera) -> None:
         )
 
 
-def _hold_party_day(browser: Browser, address: str, camera: Camera) -> None:
-    with behind_door(browser, address, "Clerk:", PHONE) as page:
-        page.goto(f"{address}calendar")
+def _hold_party_day(browser: Browser, base_url: str, camera: Camera) -> None:
+    with behind_door(browser, base_url, "Clerk:", PHONE) as page:
+        page.goto(f"{base_url}calendar")
         party_day = page.locator("main a[href^='/calendar/events/']:visible", has_text="主题党日").first
         camera.shoot("calendar-7", party_day)
         party_day.click()
@@ -107,22 +107,22 @@ def _hold_party_day(browser: Browser, address: str, camera: Camera) -> None:
         camera.shoot("calendar-9", control(page, "核对接龙"), control(page, "复制提醒到微信"))
         page.goto(f"{event_url}/text")
         notice_url = re.search(rf"{PUBLIC_URL}p/\w+", page.content())[0]
-        page.goto(f"{address}members/3/card")
+        page.goto(f"{base_url}members/3/card")
         card_url = page.locator("#card-url").inner_text()
-        _take_attendance(page, address, camera)
-    with behind_door(browser, address, "Member:", PHONE) as page:
+        _take_attendance(page, base_url, camera)
+    with behind_door(browser, base_url, "Member:", PHONE) as page:
         page.context.clear_cookies()
-        page.goto(card_url.replace(PUBLIC_URL, address))
+        page.goto(card_url.replace(PUBLIC_URL, base_url))
         camera.shoot("calendar-11", control(page, "我是何炳坤，记住我"))
         press(page, "我是何炳坤，记住我")
         page.get_by_text("这部手机不再记住我").wait_for(state="attached")
-        page.goto(notice_url.replace(PUBLIC_URL, address))
+        page.goto(notice_url.replace(PUBLIC_URL, base_url))
         camera.shoot("calendar-12", control(page, "参加"), control(page, "请假"))
 
 
-def _take_attendance(page: Page, address: str, camera: Camera) -> None:
+def _take_attendance(page: Page, base_url: str, camera: Camera) -> None:
     """Publish a party day that began today, because arrivals cannot be entered earlier."""
-    page.goto(f"{address}calendar/events/new")
+    page.goto(f"{base_url}calendar/events/new")
     control(page, "主题党日").click()
     page.get_by_role("textbox", name="日期").fill(today().isoformat())
     page.get_by_label("开始").fill("00:00")
@@ -137,8 +137,8 @@ def _take_attendance(page: Page, address: str, camera: Camera) -> None:
     camera.shoot("calendar-10", control(page, "全选"), page.get_by_role("button", name="到场", exact=True))
 
 
-def _begin_round(browser: Browser, address: str, camera: Camera) -> None:
-    with behind_door(browser, address, "Office:", COMPUTER) as page:
+def _begin_round(browser: Browser, base_url: str, camera: Camera) -> None:
+    with behind_door(browser, base_url, "Office:", COMPUTER) as page:
         camera.shoot("appraisal-1", control(page, "发起评定"))
         control(page, "发起评定").click()
         camera.shoot("appraisal-2", control(page, "把考评表放到这里"))
@@ -151,12 +151,12 @@ def _begin_round(browser: Browser, address: str, camera: Camera) -> None:
         camera.shoot("appraisal-4", control(page, "制发评委条"))
 
 
-def _finish_round(browser: Browser, address: str, camera: Camera) -> None:
-    with behind_door(browser, address, "Office:", COMPUTER) as page:
-        page.goto(f"{address}rounds")
-        round_url = address + page.locator("main a", has_text="补评").first.get_attribute("href")[1:]
-        _switch_to(page, address, "lin")
-        page.goto(f"{address}rules/appraisal.scores_outside")
+def _finish_round(browser: Browser, base_url: str, camera: Camera) -> None:
+    with behind_door(browser, base_url, "Office:", COMPUTER) as page:
+        page.goto(f"{base_url}rounds")
+        round_url = base_url + page.locator("main a", has_text="补评").first.get_attribute("href")[1:]
+        _switch_to(page, base_url, "lin")
+        page.goto(f"{base_url}rules/appraisal.scores_outside")
         control(page, "修改").click()
         page.locator("label").get_by_text("是", exact=True).click()
         for label, text in (("依据", "星级评定工作方案"), ("修改原因", "评委到村里评分")):
@@ -164,14 +164,14 @@ def _finish_round(browser: Browser, address: str, camera: Camera) -> None:
         press(page, "预览改动")
         press(page, "确认保存")
         page.get_by_text("已保存").wait_for()
-    with behind_door(browser, address, "Judge:", PHONE) as page:
-        page.goto(f"{round_url}/judge-slips/own")  # only a judge's own slip has its address as a link
+    with behind_door(browser, base_url, "Judge:", PHONE) as page:
+        page.goto(f"{round_url}/judge-slips/own")  # only a judge's own slip has its URL as a link
         press(page, "制发")
         slip_url = control(page, "在这部手机上打开").get_attribute("href")
         page.context.clear_cookies()
-        page.goto(slip_url.replace(PUBLIC_URL, address))
+        page.goto(slip_url.replace(PUBLIC_URL, base_url))
         camera.shoot("appraisal-7", control(page, "开始评分"))
-    with behind_door(browser, address, "Judge:", PHONE) as page:
+    with behind_door(browser, base_url, "Judge:", PHONE) as page:
         page.locator("b:visible", has_text="12 / 15").wait_for()
         control(page, "站点").click()
         station = page.locator("main a:visible", has_text="东四").first
@@ -183,7 +183,7 @@ def _finish_round(browser: Browser, address: str, camera: Camera) -> None:
         camera.shoot("appraisal-9", choice, page.get_by_role("button", name="提交"))
         press(page, "提交")
         page.locator("[data-outcome]", has_text="今日评分已完成").wait_for()
-    with behind_door(browser, address, "Office:", COMPUTER) as page:
+    with behind_door(browser, base_url, "Office:", COMPUTER) as page:
         page.goto(round_url)
         camera.shoot("appraisal-5", control(page, "结束评分并计算星级"))
         press(page, "结束评分并计算星级")

@@ -55,9 +55,9 @@ class Stage:
         with self.app.app_context():
             return one(model, **values).id
 
-    def watch(self, address):
-        """Let the sweep open every page of the rows in this address. Return its path."""
-        path = urlsplit(address).path
+    def watch(self, url):
+        """Let the sweep open every page of the rows in this URL. Return its path."""
+        path = urlsplit(url).path
         _, values = self.app.url_map.bind("localhost").match(path)
         for name, value in values.items():
             if name.endswith("_id"):
@@ -80,7 +80,7 @@ class Stage:
         return self.watch(visitor.submit(page, action, status=303, **values).location)
 
     def press(self, login, action, /, **values):
-        """Post to the address of a button."""
+        """Post to the URL of a button."""
         self.visitor(login).post(action, status=303, **values)
 
     def attach(self, login, path, subject):

@@ -32,7 +32,7 @@ def change(resource, **values):
 
 
 def shut(resource, days=0):
-    with current_app.test_request_context():  # planned events are named with their addresses
+    with current_app.test_request_context():  # planned events are named with their URLs
         close(resource, on=soon(days), reason="维修", version=resource.version, today=today(), by=None)
 
 

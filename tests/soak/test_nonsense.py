@@ -1,4 +1,4 @@
-"""No page ever answers 500 to input: nonsense in addresses, queries, fields and headers, by everybody, everywhere."""
+"""No page ever answers 500 to input: nonsense in URLs, queries, fields and headers, by everybody, everywhere."""
 
 import random
 
@@ -25,7 +25,7 @@ HEADERS = ({}, {"HX-Request": "true"}, {"HX-Request": "true", "X-Drawn-For": "no
            {"HX-Request": "true", "HX-Boosted": "true"}, {"Sec-Fetch-Site": "same-origin"}, {"Accept-Encoding": "br;q=x"})  # fmt: skip
 
 
-#: Parts of addresses, some of which lead to something.
+#: Parts of URLs, some of which lead to something.
 KNOWN = "1 2 10 14 accounts.idle_minutes office.holidays.2027 999999999 members away 99999999999999999999 x %F0%9F"
 
 

@@ -14,7 +14,7 @@ from xiqiao.core.storage.undo import RememberedAct
 
 
 def undo_link(page: Answer) -> str:
-    """Return the address of the last undo that the page offers."""
+    """Return the URL of the last undo that the page offers."""
     links = re.findall(r"/undo/\d+", page.html)
     assert links, f"no undo is offered: {page}"
     return links[-1]

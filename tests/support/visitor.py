@@ -153,7 +153,7 @@ class Answer:
 
 
 def links_on(page: Answer, prefix: str = "") -> list[str]:
-    """Return the addresses of the page's links that begin with `prefix`."""
+    """Return the URLs of the page's links that begin with `prefix`."""
     return [link["href"] for link in page.document.all("a") if "href" in link and link["href"].startswith(prefix)]
 
 

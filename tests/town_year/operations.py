@@ -1,4 +1,4 @@
-"""The steps of `docs/operations.zh-CN.md`: installation, the address for phones, backup and restore."""
+"""The steps of `docs/operations.zh-CN.md`: installation, the URL for phones, backup and restore."""
 
 import re
 

@@ -1,4 +1,4 @@
-"""A person who knows only the words on the page and in the manuals: no address, no name of a field, no hidden value."""
+"""A person who knows only the words on the page and in the manuals: no URL, no name of a field, no hidden value."""
 
 import io
 import re
@@ -36,7 +36,7 @@ class Person:
         self.url = ""
 
     def open(self, url):
-        """Open an address that was printed for this person."""
+        """Open a URL that was printed for this person."""
         self._load(url)
 
     def click(self, *labels, near=""):

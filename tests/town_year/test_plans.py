@@ -27,14 +27,14 @@ def town(tmp_path, monkeypatch):
 
 
 def upload(person, name, content=None):
-    """Open the preview of a plan, and return its address."""
+    """Open the preview of a plan, and return its URL."""
     person.click("更多", "导入名单", "活动计划")
     setup.preview(person, name, content or (PLANS / name).read_bytes())
     return person.url
 
 
-def withdraw(person, address):
-    person.open(address)
+def withdraw(person, url):
+    person.open(url)
     person.click("撤回", "撤回")
     assert "已撤回" in person.text
 
@@ -70,7 +70,7 @@ def test_plans_reach_the_card_once_and_can_be_withdrawn(town):
     assert len(card.page.xpath("//ol[@class='topics']/li")) == 12
     assert "读1本书" in notice_of_january(clerk)
 
-    for person, address in imports:
-        withdraw(person, address)
+    for person, url in imports:
+        withdraw(person, url)
     card = town.scan(cards, near=CARD_HOLDER)
     assert (THEME in card.text, "读1本书" in notice_of_january(clerk)) == (False, False)

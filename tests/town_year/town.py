@@ -61,7 +61,7 @@ class Town:
         return output
 
     def start(self):
-        """Start the intranet with the settings of its folder, and the public server if it has an address."""
+        """Start the intranet with the settings of its folder, and the public server if it has a URL."""
         self.settings = load_settings()
         self.intranet = engines.test_app(self.settings)
         self.servers = [self.intranet]
@@ -90,12 +90,12 @@ class Town:
 
     def scan(self, paper, near=""):
         """Return a phone on mobile data that has scanned a code on this person's page. It reaches no intranet."""
-        addresses = {call.args[0] for call in self.make_code.call_args_list}
+        urls = {call.args[0] for call in self.make_code.call_args_list}
         picture = paper.picture(near)
-        [address] = [address for address in addresses if qr(address) == picture]
-        assert address.startswith(self.settings.public_url), f"no phone outside can open {address}"
+        [url] = [url for url in urls if qr(url) == picture]
+        assert url.startswith(self.settings.public_url), f"no phone outside can open {url}"
         phone = Person(self, self.public_server.test_client())
-        phone.open(address)
+        phone.open(url)
         return phone
 
     def activate(self, code):

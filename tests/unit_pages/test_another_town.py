@@ -76,19 +76,19 @@ class Clerk(Visitor):
 
     clicks = 0
 
-    def arrive(self, address):
-        self.address = self.client.get(address, follow_redirects=True).request.full_path.rstrip("?")
-        self.page = self.open(self.address)
+    def arrive(self, url):
+        self.url = self.client.get(url, follow_redirects=True).request.full_path.rstrip("?")
+        self.page = self.open(self.url)
 
     def follow(self, words, menus=0):
         links = re.findall(r'<a [^>]*href="(/[^"]*)"[^>]*>(.*?)</a>', self.page.html, re.DOTALL)
-        addresses = [address for address, label in links if words in label]
-        assert addresses, (words, self.page)
+        urls = [url for url, label in links if words in label]
+        assert urls, (words, self.page)
         self.clicks += 1 + menus
-        self.arrive(unescape(addresses[0]))
+        self.arrive(unescape(urls[0]))
 
     def press(self, ending="", **values):
-        path = urlsplit(self.address).path + ending
+        path = urlsplit(self.url).path + ending
         forms = [form for form in self.page.document.forms if form["method"] == "post"]
         action = next(form["action"] for form in forms if urlsplit(form["action"]).path == path)
         self.clicks += 1 + len(values)
@@ -98,7 +98,7 @@ class Clerk(Visitor):
             self.arrive(self.page.location)
 
     def import_list(self, kind, content, heading="都读好了"):
-        assert self.address == f"/imports/{kind}/new"
+        assert self.url == f"/imports/{kind}/new"
         self.clicks += 2
         self.arrive(uploaded(self, content, kind))
         assert heading in self.page, self.page
@@ -145,23 +145,23 @@ def test_subdistrict_is_set_up_end_to_end_and_no_page_mentions_xiqiao(app, slips
     clerk.press()
     assert "白沙党建内网　个人卡" in clerk.page
     with app.test_request_context():
-        card_address = urlsplit(db.session.scalars(select(Card)).first().url).path
+        card_url = urlsplit(db.session.scalars(select(Card)).first().url).path
         sources = {first.source for rule in definitions(()) for first in rule.first}
     phone = Visitor(app)
-    assert "主题党日" in phone.open(card_address).words
+    assert "主题党日" in phone.open(card_url).words
     assert clerk.clicks <= MOST_CLICKS
 
-    visits = [(phone, card_address), (Visitor(app), "/sign-in"), (clerk, "/")]
+    visits = [(phone, card_url), (Visitor(app), "/sign-in"), (clerk, "/")]
     for login in ("xitong", "shenji"):
         visits.append((administrator := Visitor(app), "/"))
         administrator.sign_in_as(login)
     allowed = re.compile("|".join(map(re.escape, (*sources, *THEME_WORDS))))
     opened, mentions = Counter(), {}
     for visitor, start in visits:
-        for address, _, response in crawl(visitor, start, opened=opened):
+        for url, _, response in crawl(visitor, start, opened=opened):
             text = unescape(response.text) if response.mimetype.startswith("text/") else ""
             if match := re.search(".{0,20}西樵.{0,20}", allowed.sub("", text)):
-                mentions[address] = match[0]
+                mentions[url] = match[0]
     assert (mentions, opened.total() > 100) == ({}, True)
 
 
@@ -178,7 +178,7 @@ def test_importing_another_towns_unit_list_offers_to_rename_the_town(app):
     assert "/imports/units/new" not in clerk.page
     clerk.follow("本地是青河街道吗")
     clerk.press()
-    read(app, clerk.address)
+    read(app, clerk.url)
     assert "导入了 2 个" in confirmed_page(clerk, path)
     with app.app_context():
         assert [unit.short_name for unit in db.session.scalars(all_units())] == [

@@ -28,7 +28,7 @@ from xiqiao.appraisal.objections.queries import (
     unread_answers,
     upheld_objections,
 )
-from xiqiao.appraisal.objections.station_star import objection_address, shown_stars
+from xiqiao.appraisal.objections.station_star import objection_url, shown_stars
 from xiqiao.appraisal.policy import heads_village, reviewing_path
 from xiqiao.appraisal.results.models import SignOff
 from xiqiao.appraisal.rounds.open_work import running_rounds
@@ -122,7 +122,7 @@ def _answer_items(account: Account) -> Iterator[TodoItem]:
     for objection in unread_answers(account.id):
         subject = f"第 {objection.indicator.number} 项" if objection.indicator else "整个结果"
         yield appraisal_todo(
-            f"{subject}的异议已答复", detail=objection.station.name, action="查看", url=objection_address(objection)
+            f"{subject}的异议已答复", detail=objection.station.name, action="查看", url=objection_url(objection)
         )
 
 
@@ -238,7 +238,7 @@ def _correction_items(_account: Account) -> Iterator[TodoItem]:
     for objection in objections_to_correct():
         subject = objection.indicator.name if objection.indicator else "整个结果"
         detail = f"{objection.station.name}，{subject}"
-        yield appraisal_todo("异议成立，待更正", detail=detail, action="更正", url=objection_address(objection))
+        yield appraisal_todo("异议成立，待更正", detail=detail, action="更正", url=objection_url(objection))
 
 
 def _round_items(_account: Account) -> Iterator[TodoItem]:

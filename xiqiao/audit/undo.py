@@ -18,7 +18,7 @@ T = TypeVar("T")
 #: Time in which people can undo an act of their own.
 UNDO_TIME = timedelta(days=1)
 #: Hook around the undo of an act. It gets the act's subject, the function that restores the rows, and the person.
-#: It returns the address of the next page.
+#: It returns the URL of the next page.
 _UndoHook = Callable[[Reference, Callable[[], None], Person], str]
 _hooks: dict[str, _UndoHook] = {}
 
@@ -73,7 +73,7 @@ def description_of(act: RememberedAct) -> str:
 def undo_own_act(act: RememberedAct, *, by: Person) -> str:
     """Undo the act and log it. Raises RuleBroken if later changes prevent that.
 
-    Return the address of the next page if the act's hook names one; else "".
+    Return the URL of the next page if the act's hook names one; else "".
     """
     description = description_of(act)
     subject = _subject_of(act)

@@ -22,7 +22,7 @@ class LogFilter(QueryForm):
     act = SelectField(
         "动作", choices=choices([("", "全部"), *((key, act.label) for key, act in CATALOGUE.items())]), default=""
     )
-    #: Subject of the entry. The name of the field is part of the page's address.
+    #: Subject of the entry. The name of the field is part of the page's URL.
     thing = StringField("对象（名称，或 member 9）", [Optional()], default="")
     since = DayField("从", [Optional()])
     until = DayField("到", [Optional()])

@@ -12,10 +12,10 @@ def link_to(event: Event) -> tuple[str, str]:
 
 
 def poster_url(event: Event) -> str:
-    """Return the address on the poster of an event; "" for a meeting of invited people."""
+    """Return the URL on the poster of an event; "" for a meeting of invited people."""
     return "" if event.audience is Audience.INVITED else outward_url("announcement_poster.show_poster", uid=event.uid)
 
 
 def notice_url(event: Event) -> str:
-    """Return the address for the notice of an event; "" unless the group can open it."""
+    """Return the URL for the notice of an event; "" unless the group can open it."""
     return poster_url(event) if current_app.config["PUBLIC_URL"] else ""

@@ -1,6 +1,6 @@
 """Responses of views (pages, partials and redirects), their messages, and what they need to know of the request.
 
-That is its feature, the headers of HTMX, and whether an address to return to is ours (`local_path`). htmx-flask is
+That is its feature, the headers of HTMX, and whether a URL to return to is ours (`local_path`). htmx-flask is
 used for request headers only: its response helper lacks some swap names, and does not escape Chinese.
 """
 
@@ -94,7 +94,7 @@ def redirect_to_path(path: str) -> Response:
 
 
 def destination_of(response: Response) -> str:
-    """Return the address of a redirect, or of the page to which a part belongs; "" for a page."""
+    """Return the URL of a redirect, or of the page to which a part belongs; "" for a page."""
     headers = response.headers
     return str(headers.get("Location") or headers.get("HX-Redirect") or g.get("part_of", ""))
 

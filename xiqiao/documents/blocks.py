@@ -339,10 +339,10 @@ class Signatures(Block):
 
 
 class Picture(NamedTuple):
-    """Photograph with its caption. `address` returns the URL for browsers, and `read` the JPEG for a Word file."""
+    """Photograph with its caption. `url` returns its URL for browsers, and `read` the JPEG for a Word file."""
 
     words: str
-    address: Callable[[], str]
+    url: Callable[[], str]
     read: Callable[[], bytes]
 
 

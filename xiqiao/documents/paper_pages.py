@@ -14,16 +14,16 @@ from xiqiao.documents.word import word_of
 View = Callable[..., Response]
 
 
-def papers_at(bp: Blueprint, address: str, *forms: str, file: str = "") -> Callable[[View], View]:
-    """Route a view that calls `papers_page`: the page at `address`, and its files at `address.docx` and so on.
+def papers_at(bp: Blueprint, route: str, *forms: str, file: str = "") -> Callable[[View], View]:
+    """Route a view that calls `papers_page`: the page at `route`, and its files at `route.docx` and so on.
 
-    Each of the `forms` is a file suffix, which the view receives as its argument `form`. `file` replaces `address` in
-    the addresses of the files. The page is registered first, so that `url_for` without a `form` links to it.
+    Each of the `forms` is a file suffix, which the view receives as its argument `form`. `file` replaces `route` in
+    the URLs of the files. The page is registered first, so that `url_for` without a `form` links to it.
     """
 
     def register(view: View) -> View:
         for form in ("", *forms):
-            rule = f"{file or address}.{form}" if form else address
+            rule = f"{file or route}.{form}" if form else route
             bp.add_url_rule(rule, view_func=view, defaults={"form": form})
         return view
 
@@ -51,7 +51,7 @@ def papers_page(
     file of `papers`.
 
     The page links to a file for each suffix in `labels`, and adds `url_arguments` to these links. `back` is the
-    address and the label of the back link. The page shows `advice` as a hint on printing, `query` as fields to fill
+    URL and the label of the back link. The page shows `advice` as a hint on printing, `query` as fields to fill
     in before printing, and `empty_text` if there are no papers. A `warning` is shown, but not printed.
     """
     if form == "xlsx" and workbook:

@@ -139,14 +139,14 @@ def _refuse_doctype(*_: Any) -> None:
 
 
 def _refuse_relationship(attributes: dict[str, str]) -> None:
-    """Refuse embedded files, macros, and links that Word opens by itself. Addresses to click are harmless."""
+    """Refuse embedded files, macros, and links that Word opens by itself. Links to click are harmless."""
     kind = attributes.get("Type", "").rpartition("/")[2]
     target = attributes.get("Target", "")
     if kind in EMBEDDING_RELATIONSHIPS:
         raise RuleBroken(MACROS if "vba" in kind.lower() else EMBEDDED, "file")
-    is_address = kind == "hyperlink" and target.lower().startswith(("http://", "https://", "mailto:"))
+    is_link = kind == "hyperlink" and target.lower().startswith(("http://", "https://", "mailto:"))
     is_external = attributes.get("TargetMode", "").lower() == "external"
-    if kind == "attachedTemplate" or (is_external and not is_address):
+    if kind == "attachedTemplate" or (is_external and not is_link):
         kind_text = kind[:40] or "未写明"
         raise RuleBroken(
             f"模板引用了外部文件（{kind_text}），已拒绝。请在 Word 或 WPS 里断开链接、改用“Normal”模板后另存再传。",

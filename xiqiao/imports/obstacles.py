@@ -40,7 +40,7 @@ class RecordsInUse(RuleBroken):
 
 
 class RecordPage(NamedTuple):
-    """Kind of record that has a page. `find` returns title and address, and aborts as that page would."""
+    """Kind of record that has a page. `find` returns title and URL, and aborts as that page would."""
 
     label: str
     find: Callable[[int], tuple[str, str]]

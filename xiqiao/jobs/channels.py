@@ -1,6 +1,6 @@
 """Channels of the office: group chats and mailboxes.
 
-Their addresses are written as in apprise (`wecombot://KEY`, `dingtalk://SECRET@TOKEN/MOBILE`), or as the https address
+Their URLs are written as in apprise (`wecombot://KEY`, `dingtalk://SECRET@TOKEN/MOBILE`), or as the https URL
 of a robot. Messages go to robots directly (`robots`), and to all other services through apprise.
 """
 
@@ -20,13 +20,13 @@ def has_channel() -> bool:
 
 
 def channels() -> list[str]:
-    """Return the configured addresses, which contain secrets."""
+    """Return the configured URLs, which contain secrets."""
     urls: str = current_app.config["CHANNEL_URLS"]
     return urls.split()
 
 
 def digest_of(channel: str) -> str:
-    """Return the digest under which the database refers to a channel, since its address is secret."""
+    """Return the digest under which the database refers to a channel, since its URL is secret."""
     return hashlib.sha256(channel.encode()).hexdigest()[:12]
 
 
@@ -49,7 +49,7 @@ def send_to_each_channel(subject: str, body: str) -> dict[str, str]:
 
 
 def _service_label(channel: str) -> str:
-    """Return the robot's provider, or the scheme of the address. An address without a scheme may be a bare key."""
+    """Return the robot's provider, or the scheme of the URL. A URL without a scheme may be a bare key."""
     if robot := robot_of(channel):
         return robot.provider.name
     scheme, colon, _ = channel.partition(":")

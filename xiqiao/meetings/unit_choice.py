@@ -24,7 +24,7 @@ def units_page(
 ) -> Response:
     """Let the person choose a unit. Each links to `endpoint`, with its id as the argument named by `key`.
 
-    `back` has the address and label of the link to the previous page, and optionally whether it uses the history of
+    `back` has the URL and label of the link to the previous page, and optionally whether it uses the history of
     the browser. `advice` is a sentence for people whose unit is not listed. Each link also has the `arguments`.
     """
     links = [(unit, url_for(endpoint, **{key: unit.id, **(arguments or {})})) for unit in units]

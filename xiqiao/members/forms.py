@@ -29,7 +29,7 @@ class DecisionQuery(QueryForm):
     kind = enum_field("", PostKind, SelectField)
     on = DayField("", [Optional()])
     basis = StringField("", [Length(max=200)], default="")
-    #: Address of the record, to which the form leads back.
+    #: URL of the record, to which the form leads back.
     next = StringField("", [Length(max=200)], default="")
 
 

@@ -1,4 +1,4 @@
-"""Choice of a unit on the pages of all features: by search, from a list, or by its id in the address."""
+"""Choice of a unit on the pages of all features: by search, from a list, or by its id in the URL."""
 
 from collections.abc import Callable
 

@@ -244,7 +244,7 @@ def next_of_first_week(batch: Batch) -> Iterator[NextStep]:
 
 
 def _import_url(kind: str) -> str:
-    """Return the address of this import, or the list of imports for people who may not use it."""
+    """Return the URL of this import, or the list of imports for people who may not use it."""
     return url_for("imports.upload", kind=kind) if may(f"import_{kind}") else url_for("imports.index")
 
 

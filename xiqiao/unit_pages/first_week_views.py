@@ -53,7 +53,7 @@ def first_week() -> Response:
 
 @bp.get("/first-week/phones")
 def phones() -> Response:
-    """Show the request for a public address and, once there is one, a code to try it with."""
+    """Show the request for a public URL and, once there is one, a code to try it with."""
     require("read_first_week")
     is_own_address = is_bare_ip(request.host_url) and not is_loopback(request.host_url)
     shows_replies = are_replies_shown()

@@ -89,7 +89,7 @@ class TestAnAmendment:
 
 
 def internal_papers(clerk):
-    """Address → bytes of the internal papers of the 公示."""
+    """URL → bytes of the internal papers of the 公示."""
     links = clerk.open("/rounds/1/notice").document.all("a")
     found = [link["href"] for link in links if "/notice/papers/" in link["href"]]
     return {each: clerk.client.get(each).data for each in found}

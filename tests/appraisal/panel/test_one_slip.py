@@ -142,13 +142,13 @@ def test_closed_seat_refuses_with_its_reason_and_stores_nothing(phone, lin, in_d
     lin.fill_in(path, reason="改期")
     token = in_db(lambda: token_for(judge_id=4, station_id=1))
     headers = {"X-CSRFToken": phone.token()}
-    for address, fields in (
+    for url, fields in (
         (f"{FIRST}/marks/1", {"entry": "0"}),
         (f"{FIRST}/photographs/1/{'0' * 32}", {"photograph": (io.BytesIO(photograph("red")), "a.jpg")}),
         (f"{DAY}/1/submission", {}),
     ):
-        response = phone.client.post(address, data={"token": token, **fields}, headers=headers)
-        assert (response.status_code, response.json["closed"]) == (422, True), address
+        response = phone.client.post(url, data={"token": token, **fields}, headers=headers)
+        assert (response.status_code, response.json["closed"]) == (422, True), url
         assert response.json["refusal"].endswith(reason)
     mark = {"station": 1, "indicator": 1, "drawn_from": 0, "entry": "0", "token": token}
     content = json.dumps({"format": FORMAT, "account": in_db(lambda: guest().account.public_id), "marks": [mark]})
@@ -233,9 +233,9 @@ def test_returned_sheet_reopens_its_round_until_it_is_submitted(phone, lin, in_d
 
 def test_guest_who_joins_a_round_with_teams_is_said_to_need_a_team(lin, in_db):
     in_db(short_round)
-    address = "/rounds/1/judge-slips/new"
+    url = "/rounds/1/judge-slips/new"
     for name, judges_each in (("何佩珊", None), ("何佩瑜", 3)):
         with in_db:
             loaded(1).judges_each = judges_each
-        page = lin.open(lin.fill_in(address, name=name, unit_id="0", reason="补位").location)
+        page = lin.open(lin.fill_in(url, name=name, unit_id="0", reason="补位").location)
         assert ("给新评委选组或者加派站点" in page) is bool(judges_each)

@@ -16,24 +16,24 @@ SLIPS = "/rounds/1/judge-slips"
 SHEETS = "/sheets/day"
 
 
-def addresses() -> list[str | None]:
-    """Return the address on the slip of each guest."""
+def urls() -> list[str | None]:
+    """Return the URL on the slip of each guest."""
     return [slip and f"/judge-slips/{code_of(slip)}" for slip in slips_of(loaded(1)).values()]
 
 
 @pytest.fixture
-def address(lin, in_db):
-    """The address on the slip of judge 4, a guest in a round that is being scored."""
+def url(lin, in_db):
+    """The URL on the slip of judge 4, a guest in a round that is being scored."""
     in_db(lambda: short_round(Guest("何佩珊", None)))
     lin.fill_in(ROUND, SLIPS)
-    return in_db(addresses)[0]
+    return in_db(urls)[0]
 
 
 @pytest.fixture
-def phone(visitor, address):
+def phone(visitor, url):
     """The phone on which that slip was opened."""
     phone = visitor()
-    assert phone.fill_in(address).location == SHEETS
+    assert phone.fill_in(url).location == SHEETS
     return phone
 
 
@@ -62,29 +62,29 @@ def test_scoring_can_be_closed_although_a_guest_judge_has_no_slip(lin, in_db):
     lin.fill_in(ROUND, f"{ROUND}/advance")
 
 
-def test_slip_works_on_one_phone_until_it_is_replaced_or_voided(lin, phone, address, visitor):
-    phone.fill_in(address)
-    assert "别的手机上用过" in visitor().open(address, status=404)
-    assert "作废" in visitor().open(address[:-1] + "x", status=404)
+def test_slip_works_on_one_phone_until_it_is_replaced_or_voided(lin, phone, url, visitor):
+    phone.fill_in(url)
+    assert "别的手机上用过" in visitor().open(url, status=404)
+    assert "作废" in visitor().open(url[:-1] + "x", status=404)
     lin.fill_in(SLIPS)
-    assert "作废" in phone.open(address, status=404)
+    assert "作废" in phone.open(url, status=404)
     assert phone.open(SHEETS, status=303).location.startswith("/sign-in")
     lin.fill_in(f"{SLIPS}/4/voiding", reason="丢了")
     assert "制发评委条" in lin.open(SLIPS)
     assert "没有有效的评委条" in lin.fill_in(f"{SLIPS}/4/voiding", status=422, reason="丢了")
 
 
-def test_slip_stops_working_when_the_judge_leaves(lin, address, visitor):
+def test_slip_stops_working_when_the_judge_leaves(lin, url, visitor):
     assert "不用评委条" in lin.post(SLIPS, judge="1")
     lin.fill_in("/rounds/1/panel/judges/4/leaving", reason="调离")
-    assert "已退出" in visitor().open(address, status=404)
+    assert "已退出" in visitor().open(url, status=404)
     assert "已退出" in lin.post(SLIPS, judge="4")
 
 
-def test_slip_stops_working_when_the_round_is_stopped(lin, phone, address):
+def test_slip_stops_working_when_the_round_is_stopped(lin, phone, url):
     lin.fill_in("/rounds/1/stop", reason="改期")
     phone.open(SHEETS, status=403)
-    phone.open(address, status=404)
+    phone.open(url, status=404)
 
 
 def test_slip_works_after_signing_only_while_the_judge_has_a_reopened_sheet(lin, phone, in_db, visitor):
@@ -101,7 +101,7 @@ def test_slip_works_after_signing_only_while_the_judge_has_a_reopened_sheet(lin,
     assert SLIPS in lin.open(ROUND)
     lin.fill_in(SLIPS)
     another = visitor()
-    another.fill_in(in_db(addresses)[0])
+    another.fill_in(in_db(urls)[0])
     assert "异议成立" in another.open(SHEETS)
     assert "已提交东一服务站的评分表" in another.open(another.fill_in("/sheets/1/submission").location)
     another.open(SHEETS, status=403)
@@ -119,10 +119,10 @@ def test_judges_with_the_same_name_in_different_units_get_separate_slips(in_db, 
     assert "要写明原因" in lin.fill_in(f"{SLIPS}/new", status=422, name="何佩珊", unit_id=east)
     for key, status in ((east, 303), (west, 303), (west, 422), ("0", 422)):
         lin.fill_in(f"{SLIPS}/new", status=status, name="何佩珊", unit_id=key, reason="补位")
-    first, second = in_db(addresses)
+    first, second = in_db(urls)
     lin.fill_in(f"{SLIPS}/7/voiding", reason="丢了")
     lin.post(SLIPS, status=303)
-    assert [address in (first, second) for address in in_db(addresses)] == [True, False]
+    assert [url in (first, second) for url in in_db(urls)] == [True, False]
     with in_db:
         guest = loaded(1).judges[5].account
         guest.disabled_at, guest.disabled_reason = now(), "调离"

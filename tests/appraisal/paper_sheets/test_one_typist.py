@@ -21,7 +21,7 @@ def paper():
 
 
 def begin_scoring(in_db, is_on):
-    """Begin to score, and then turn the rule the other way. Return the address of a paper sheet."""
+    """Begin to score, and then turn the rule the other way. Return the URL of a paper sheet."""
     in_db(lambda: set_rule(ONE_TYPIST, is_on))
     in_db(scoring)
     in_db(lambda: set_rule(ONE_TYPIST, not is_on))
@@ -81,8 +81,8 @@ def test_refused_paper_can_be_laid_aside_for_an_empty_form(visitor, in_db):
     path = f"/paper-sheets/{in_db(lambda: paper().code)}"
     zhou = visitor("zhou")
     assert "先放一边" not in zhou.open(path)
-    (address,) = set(links_on(zhou.fill_in(path, status=422, **FORM | fields({"1": "25"})), "/paper-sheets/"))
-    following = zhou.open(address)
+    (url,) = set(links_on(zhou.fill_in(path, status=422, **FORM | fields({"1": "25"})), "/paper-sheets/"))
+    following = zhou.open(url)
     assert ("东二服务站" in following, "门牌缺失" in following.html) == (True, False)
     assert in_db(lambda: paper().all_copies) == []
 

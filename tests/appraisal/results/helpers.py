@@ -151,7 +151,7 @@ def text_of(paper: File) -> str:
 
 
 def downloaded(reader, path: str) -> str:
-    """Return the words of the Word file at this address."""
+    """Return the words of the Word file at this URL."""
     return " ".join(words_of(reader.client.get(path).data).split())
 
 

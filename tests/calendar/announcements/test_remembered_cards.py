@@ -170,7 +170,7 @@ def test_signed_in_account_turns_cards_off_on_the_intranet_only(phone, card, eve
     assert (names_on(page), links_on(page, "/calendar/events"), is_offered) == expected
 
 
-def test_forwarded_addresses_give_no_name_and_no_right(phone, visitor, card, event):
+def test_forwarded_urls_give_no_name_and_no_right(phone, visitor, card, event):
     page = notice(visitor(), event)
     assert (HOLDER in page, "扫一次自己的个人卡" in page) == (False, True)
     for browser, target in ((visitor(), card), (phone, new_card("罗耀祥"))):

@@ -31,13 +31,13 @@ def party_day(repeat):
 
 
 def move_form(zhou, event):
-    """Return the address of the form that moves the party day of all branches."""
+    """Return the URL of the form that moves the party day of all branches."""
     page = zhou.open(f"/calendar/day/{event.day:%Y/%-m/%-d}?scope=town&series={event.series_id}")
     return links_on(page, "/calendar/acts/new/move")[0]
 
 
 def move_all(zhou, event):
-    """Move the party day of all branches, and return the address of the act."""
+    """Move the party day of all branches, and return the URL of the act."""
     act_url = zhou.fill_in(move_form(zhou, event)).location
     run_jobs()
     return act_url

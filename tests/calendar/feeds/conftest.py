@@ -8,7 +8,7 @@ from xiqiao.calendar.feeds.models import FeedKind
 
 
 @pytest.fixture
-def address(context):
+def feed_path(context):
     """The path of 何炳坤's personal feed."""
     return f"/feeds/{subscribed(FeedKind.PERSONAL).code}.ics"
 

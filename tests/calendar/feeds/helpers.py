@@ -1,4 +1,4 @@
-"""The four events of `ics/00_good.ics` as FeedEvents, and feeds that are read at their real addresses."""
+"""The four events of `ics/00_good.ics` as FeedEvents, and feeds that are read at their real URLs."""
 
 from dataclasses import replace
 from datetime import UTC, date, datetime

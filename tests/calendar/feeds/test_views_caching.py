@@ -17,8 +17,8 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 
 
-def test_feed_response_has_no_cookie_redirect_or_last_modified(address):
-    got = read(address)
+def test_feed_response_has_no_cookie_redirect_or_last_modified(feed_path):
+    got = read(feed_path)
     assert (got.status_code, got.content_type) == (200, "text/calendar; charset=utf-8")
     assert got.data.startswith(b"BEGIN:VCALENDAR\r\n")
     assert got.headers["Cache-Control"] == "private, max-age=3600"
@@ -27,23 +27,23 @@ def test_feed_response_has_no_cookie_redirect_or_last_modified(address):
         assert absent not in got.headers
 
 
-def test_matching_etag_gives_304_without_rendering(address, monkeypatch):
-    tag = read(address).headers["ETag"]
+def test_matching_etag_gives_304_without_rendering(feed_path, monkeypatch):
+    tag = read(feed_path).headers["ETag"]
     monkeypatch.setattr(feed_views, "render_feed", None)
     for form in ("{}", "W/{}"):
-        again = read(address, headers={"If-None-Match": form.format(tag)})
+        again = read(feed_path, headers={"If-None-Match": form.format(tag)})
         assert (again.status_code, again.get_data()) == (304, b""), form
         assert again.headers["ETag"] == tag, form
         assert again.headers["Cache-Control"] == "private, max-age=3600", form
         assert not {"Set-Cookie", "Last-Modified", "Content-Type"} & set(again.headers.keys()), form
 
 
-def test_feed_is_unaffected_by_replies_drafts_and_events_of_other_units(address, kept):
-    before = read(address)
+def test_feed_is_unaffected_by_replies_drafts_and_events_of_other_units(feed_path, kept):
+    before = read(feed_path)
     answer(loaded(kept), "罗耀祥")
     plan_event(drawn_up())
     published("东二")
-    after = read(address)
+    after = read(feed_path)
     assert (after.data, after.headers["ETag"]) == (before.data, before.headers["ETag"])
 
 
@@ -56,9 +56,9 @@ def test_etag_changes_when_an_event_ages_out_of_the_feed(context, monkeypatch):
 
 
 @pytest.fixture
-def url(app, address):
+def url(app, feed_path):
     with served(app) as server:
-        yield f"{server}{address}"
+        yield f"{server}{feed_path}"
 
 
 def test_sync_client_transfers_only_changed_and_deleted_events(url, tmp_path, kept):

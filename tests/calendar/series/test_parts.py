@@ -107,12 +107,12 @@ def test_change_takes_over_events_that_an_undone_end_brought_back_to_an_earlier_
 def test_pages_tell_the_parts_apart_and_say_what_an_earlier_end_cancels(repeat, change, visitor):
     first = repeat(since=soon(1), on=today())
     later = change(first, soon(200))
-    address, spans = f"/calendar/series/{first.id}/change", (first.span_text, later.span_text)
+    url, spans = f"/calendar/series/{first.id}/change", (first.span_text, later.span_text)
     assert spans == (f"{day(soon(1))}至{day(soon(199))}", f"{day(soon(200))}起")
 
     lin = visitor("lin")
     assert all(span in lin.open("/calendar/series") for span in spans)
-    assert f"{spans[1]}的活动另有安排，不跟着改" in lin.open(address)
-    assert "是另一段" in lin.fill_in(address, reason="改", until="", status=422)
-    assert "以后不再举行" not in lin.fill_in(address, reason="改", status=200)
-    assert f"{day(soon(90))}以后不再举行" in lin.fill_in(address, reason="改", until=str(soon(90)), status=200)
+    assert f"{spans[1]}的活动另有安排，不跟着改" in lin.open(url)
+    assert "是另一段" in lin.fill_in(url, reason="改", until="", status=422)
+    assert "以后不再举行" not in lin.fill_in(url, reason="改", status=200)
+    assert f"{day(soon(90))}以后不再举行" in lin.fill_in(url, reason="改", until=str(soon(90)), status=200)

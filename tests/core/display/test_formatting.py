@@ -58,6 +58,6 @@ def test_qr_code_is_black_on_its_own_white_background():
 
 
 def test_is_loopback_recognises_only_local_urls():
-    own_addresses = "http://127.0.0.1:5000/", "http://localhost/c/1", "http://[::1]:5000"
-    other_addresses = "http://10.0.0.8:5000", "https://dangjian.example", "http://192.168.1.2"
-    assert tuple(filter(is_loopback, own_addresses + other_addresses)) == own_addresses
+    own_urls = "http://127.0.0.1:5000/", "http://localhost/c/1", "http://[::1]:5000"
+    other_urls = "http://10.0.0.8:5000", "https://dangjian.example", "http://192.168.1.2"
+    assert tuple(filter(is_loopback, own_urls + other_urls)) == own_urls

@@ -1,4 +1,4 @@
-"""The warning beside a code whose address a phone at home cannot open."""
+"""The warning beside a code whose URL a phone at home cannot open."""
 
 import pytest
 from jinja2 import Environment, FileSystemLoader

@@ -156,7 +156,7 @@ def test_text_recovery_after_an_error_keeps_long_values_but_no_secrets(app):
         "/session/keep", method="POST", data={"text": ["长" * 39, "长" * 40, "一\n二"], **secrets}
     ):
         assert kept_texts() == ["长" * 40, "一\n二"]
-        assert form_page() is None, "a sign-in must not lead to an address that cannot be opened"
+        assert form_page() is None, "a sign-in must not lead to a URL that cannot be opened"
 
 
 def test_text_recovery_after_an_error_omits_hidden_stamps(app):

@@ -24,7 +24,7 @@ from xiqiao.resources.models import Route, Stop
 
 #: The office, a village's secretary, a branch's clerk, a member, and a leader of the town.
 PEOPLE = ("lin", "wen", "feng", "hebo", "gu")
-#: Addresses of the optional features, written out so that the test does not rely on the switch itself.
+#: URLs of the optional features, written out so that the test does not rely on the switch itself.
 OFF = re.compile(
     r"/(matters|projects|outreach|lessons|routes|brands|pledges|[msr]/|calendar/(lectures|artworks)|imports/(projects|routes|lessons))"
 )
@@ -58,13 +58,13 @@ def test_disabled_features_leave_no_links_or_fields_on_any_page():
             visitor = Visitor(app)
             visitor.sign_in_as(login)
             own_starts = ["/", "/more", "/calendar", *(starts if login in PEOPLE[:2] else ())]
-            for address, referrer, response in crawl(visitor, *own_starts, opened=opened, by_words=False):
+            for url, referrer, response in crawl(visitor, *own_starts, opened=opened, by_words=False):
                 if response.status_code >= 400 and (referrer or login == PEOPLE[0]):
-                    errors.add((referrer, address, response.status_code))
+                    errors.add((referrer, url, response.status_code))
                 html = response.text if response.mimetype == "text/html" else ""
                 links = map(unescape, re.findall(r' (?:href|action|hx-get|src)="(/[^"]*)"', html))
-                errors |= {(address, link) for link in links if OFF.match(urlsplit(link).path)}
-                errors |= {(address, name) for name in re.findall(r'<label[^>]* for="(route_id|artworks_until)"', html)}
+                errors |= {(url, link) for link in links if OFF.match(urlsplit(link).path)}
+                errors |= {(url, name) for name in re.findall(r'<label[^>]* for="(route_id|artworks_until)"', html)}
         assert (errors, opened.total() > 150) == (set(), True)
 
 

@@ -112,10 +112,10 @@ def test_clerk_who_moved_away_can_still_hand_over_in_her_former_branch(visitor, 
         path, to_id, heir_id = f"/members/{member('冯月好').id}/transfer", unit("西一").id, account("hebo").id
         db.session.execute(update(Place).filter_by(unit_id=unit("东一").id).values(contact="冯月好"))
     sender = visitor(login)
-    address = sender.fill_in(path, to_id=to_id, since=today(), basis="介绍信").location
-    page = sender.open(address)
+    url = sender.fill_in(path, to_id=to_id, since=today(), basis="介绍信").location
+    page = sender.open(url)
     assert [words for words in ("东一，冯月好", "何炳坤", "麦小苗", "阵地的联系人") if words not in page] == []
-    sent = sender.fill_in(address, heir_id=heir_id, basis="调动").location
+    sent = sender.fill_in(url, heir_id=heir_id, basis="调动").location
     in_db(lambda: confirmed(sent))
     with in_db:
         assert (roles_of("hebo"), count_of(Place, Place.contact == "冯月好")) == ({"支部文书（东一）"}, 0)

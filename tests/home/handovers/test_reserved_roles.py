@@ -100,6 +100,6 @@ def test_office_user_can_hand_over_to_someone_in_any_unit_but_cannot_confirm_it(
         own_id, clerk_id, successor_id = (account(login).id for login in ("lin", "jie", "hebo"))
     assert "何炳坤" not in lin.open(f"/accounts/{clerk_id}/handover")
     assert "何炳坤（1948-03生），东一" in lin.open(f"/accounts/{own_id}/handover")
-    address = lin.fill_in(f"/accounts/{own_id}/handover", heir_id=successor_id, basis="调令").location
-    assert "等安全管理员确认" in lin.open(address)
-    lin.post(f"{address}/confirmation", status=403)
+    url = lin.fill_in(f"/accounts/{own_id}/handover", heir_id=successor_id, basis="调令").location
+    assert "等安全管理员确认" in lin.open(url)
+    lin.post(f"{url}/confirmation", status=403)

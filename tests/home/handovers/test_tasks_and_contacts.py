@@ -16,7 +16,7 @@ UNLINKED = "1 项会议任务只改责任人的姓名"
 
 @pytest.fixture
 def hand_over(visitor, in_db):
-    """Return a function that hands the work of 罗耀祥 to a clerk of 东一, and returns the address of the result."""
+    """Return a function that hands the work of 罗耀祥 to a clerk of 东一, and returns the URL of the result."""
     path = in_db(lambda: f"/members/{member('罗耀祥').id}/handover")
     in_db(lambda: [give(login, Role.RECORDER, "东一") for login in ("jie", "liang")])
 

@@ -51,7 +51,7 @@ ANSWERED = (
 
 
 def answers(reader, question):
-    """Map the address of each answer to its text."""
+    """Map the URL of each answer to its text."""
     tree = html.fromstring(reader.open(f"/find?words={question}").html)
     return {link.get("href"): link.text_content() for link in tree.xpath("//ul[@aria-label='相关说明']//a")}
 

@@ -23,7 +23,7 @@ from xiqiao.resources.models import Route
 YEAR = today().year - 2
 MAY = date(YEAR, 5, 15)
 ROUTE = "初心如磐·红色岁月线"
-ADDRESS = f"/town/{YEAR}/events/list.xlsx"
+URL = f"/town/{YEAR}/events/list.xlsx"
 
 
 @pytest.fixture
@@ -33,7 +33,7 @@ def office(visitor, context):
 
 def sheet_of(reader):
     db.session.commit()
-    return load_workbook(BytesIO(reader.client.get(ADDRESS).data)).active
+    return load_workbook(BytesIO(reader.client.get(URL).data)).active
 
 
 def rows_of(reader):
@@ -115,8 +115,8 @@ def test_title_that_looks_like_a_formula_stays_text(office):
 
 
 def test_only_the_office_downloads_the_list(visitor):
-    assert ADDRESS in visitor("zhou").open(f"/meetings/books/1?year={YEAR}").html
-    assert {visitor(login).client.get(ADDRESS).status_code for login in ("feng", "liang", "chen", "hebo")} == {403}
+    assert URL in visitor("zhou").open(f"/meetings/books/1?year={YEAR}").html
+    assert {visitor(login).client.get(URL).status_code for login in ("feng", "liang", "chen", "hebo")} == {403}
 
 
 def test_number_of_statements_does_not_grow_with_the_events(office, statements):

@@ -40,9 +40,9 @@ def test_past_decision_is_entered_from_paper_with_its_real_dates(visitor, in_db)
 
 
 def test_backdated_decision_starts_on_its_date_and_is_not_overdue_at_once(visitor, in_db):
-    wen, address = visitor("wen"), "/matters/new/village"
-    assert "日期不能在今天以后" in wen.fill_in(address, status=422, on=soon(1), **POND)
-    page = wen.fill_in(address, on=ago(42), **POND).location
+    wen, url = visitor("wen"), "/matters/new/village"
+    assert "日期不能在今天以后" in wen.fill_in(url, status=422, on=soon(1), **POND)
+    page = wen.fill_in(url, on=ago(42), **POND).location
     assert f"党员群众建议，{day(ago(42))}" in wen.open(page)
     assert "逾期" not in wen.open(page)
     due = in_db(lambda: load(1).due_on)
@@ -52,11 +52,11 @@ def test_backdated_decision_starts_on_its_date_and_is_not_overdue_at_once(visito
 
 
 def test_new_decision_form_requires_a_catalogue_item_and_offers_no_other_village(visitor, in_db):
-    wen, address = visitor("wen"), "/matters/new/village"
-    assert "6" not in dict(wen.open(address).form(address)["choices"]["unit_id"]), "樵西村"
-    assert "请选清单里的一项" in wen.fill_in(address, status=422, **POND | {"listed_as": ""})
-    assert "社1" not in wen.open(address)
-    wen.fill_in(address, origin="above", **POND)
+    wen, url = visitor("wen"), "/matters/new/village"
+    assert "6" not in dict(wen.open(url).form(url)["choices"]["unit_id"]), "樵西村"
+    assert "请选清单里的一项" in wen.fill_in(url, status=422, **POND | {"listed_as": ""})
+    assert "社1" not in wen.open(url)
+    wen.fill_in(url, origin="above", **POND)
     with in_db:
         matter = load(1)
         assert (matter.title, matter.text, matter.origin.value) == (POND["title"], POND["text"], "above")
@@ -66,7 +66,7 @@ def test_new_decision_form_requires_a_catalogue_item_and_offers_no_other_village
             "村4",
             today(),
         )
-    assert "由村（社区）登记" in visitor("feng").open(address, status=409)
+    assert "由村（社区）登记" in visitor("feng").open(url, status=409)
 
 
 def test_error_about_uncounted_votes_names_only_fields_of_the_form(visitor):

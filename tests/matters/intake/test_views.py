@@ -62,8 +62,8 @@ def test_new_matter_page_says_who_does_the_first_step(visitor):
 
 def test_matter_created_from_a_task_uses_the_typed_text_instead_of_the_task_text(visitor, in_db):
     with in_db:
-        address = f"/tasks/{task_given('东一').id}/matter"
+        url = f"/tasks/{task_given('东一').id}/matter"
     feng = visitor("feng")
-    assert "待樵东村受理" in feng.open(feng.fill_in(address, text="桥太窄").location)
+    assert "待樵东村受理" in feng.open(feng.fill_in(url, text="桥太窄").location)
     with in_db:
         assert load(1).text == "桥太窄"

@@ -78,9 +78,9 @@ def test_monthly_sheet_lists_finished_village_reports_by_their_public_titles(vis
         paper = finished_paper(unit("樵东村"), SimpleNamespace(since=today(), until=today()), "")
         assert "还有1件正在办。\n有事请打0757" in text_of(paper.blocks)
         switch(True)
-    wen, address = visitor("wen"), f"/matters/done/3/{today().year}/{today().month}"
-    assert f'href="{address}"' in wen.open("/matters")
-    sheet = wen.open(address)
+    wen, url = visitor("wen"), f"/matters/done/3/{today().year}/{today().month}"
+    assert f'href="{url}"' in wen.open("/matters")
+    sheet = wen.open(url)
     for word in ("还有1件正在办", "扫码，或者打0757-86800000", "水管 东一", f"樵东村村民委员会 {day(today())}"):
         assert word in sheet.words, word
     for hidden in ("东一，", "账目", "井盖", "停车场", "陈大妈", LAMP, "祠堂旁边"):
@@ -164,10 +164,10 @@ def test_link_of_a_months_closed_matters_keeps_the_month_on_each_page_and_in_the
             rated(done(accepted(reported(), title=f"路灯{month}-{number}"))).ended_on = date(2026, month, number)
     monkeypatch.setattr(views, "paginate", partial(paginate, size=1))
     chen = visitor("chen")
-    (address,) = links_on(chen.open("/town/2026/10"), "/matters?")
-    first_page = chen.open(address)
-    (next_address,) = (link for link in links_on(first_page, "/matters?") if "number=2" in link)
-    pages = first_page, chen.open(next_address)
+    (url,) = links_on(chen.open("/town/2026/10"), "/matters?")
+    first_page = chen.open(url)
+    (next_url,) = (link for link in links_on(first_page, "/matters?") if "number=2" in link)
+    pages = first_page, chen.open(next_url)
     assert [re.findall(r"路灯[\d-]+", page.words) for page in pages] == [["路灯10-31"], ["路灯10-1"]]
     (download,) = links_on(first_page, "/matters/list.xlsx")
     sheet = load_workbook(io.BytesIO(chen.client.get(download).data)).active

@@ -117,12 +117,12 @@ def test_invalid_report_form_keeps_the_callers_name_visible(visitor, in_db):
 
 def test_only_the_holder_of_a_matter_can_see_the_name_of_the_caller(visitor):
     feng = visitor("feng")
-    address = feng.fill_in("/matters/new", text="井盖松了", name="佘赛花", phone="13988887777").location
-    page = feng.open(address)
+    url = feng.fill_in("/matters/new", text="井盖松了", name="佘赛花", phone="13988887777").location
+    page = feng.open(url)
     assert "来电来访" in page, "another person's name marks a call"
     assert "佘赛花" not in page
     assert "看反映人和电话" not in page  # the village holds it now
-    assert "佘赛花" in visitor("wen").post(f"{address}/reporter")
+    assert "佘赛花" in visitor("wen").post(f"{url}/reporter")
 
 
 def test_receipt_is_not_shown_to_staff_who_report_on_behalf_of_a_caller(visitor):
@@ -144,19 +144,19 @@ def test_clerk_of_a_branch_without_groups_can_enter_a_report_for_a_caller(visito
 def test_task_can_be_turned_into_a_matter_only_once(visitor, in_db):
     task = in_db(lambda: task_given("东一").id)
     feng = visitor("feng")
-    address = f"/tasks/{task}/matter"
-    assert f'href="{address}"' in feng.open(f"/tasks/{task}")
-    visitor("ji").open(address, status=403)
-    page = feng.open(address)
+    url = f"/tasks/{task}/matter"
+    assert f'href="{url}"' in feng.open(f"/tasks/{task}")
+    visitor("ji").open(url, status=403)
+    page = feng.open(url)
     assert "樵东村和党建办看得到" in page
-    assert page.form(address)["fields"]["text"], "an ordinary task is known to those who read the matter"
-    sent = feng.submit(page, address, status=303, place="村口")
+    assert page.form(url)["fields"]["text"], "an ordinary task is known to those who read the matter"
+    sent = feng.submit(page, url, status=303, place="村口")
     assert "会议任务" in feng.open(sent.location)
     assert in_db(lambda: (load(1).place, load(1).origin_id, load(1).report.name)) == ("村口", task, "冯月好")
     in_db(lambda: (accepted(load(1)), accepted(reported(), title="别的事")))
     assert LINE in feng.open(f"/tasks/{task}"), "what it became, by its present name"
     assert "把路量好" in feng.open("/tasks"), "it stays open, since the matter may be dropped"
-    assert "这项任务已经转为事项。" in feng.post(address, status=409)
+    assert "这项任务已经转为事项。" in feng.post(url, status=409)
     personal = in_db(lambda: task_given("东一", kinds=("life_meeting",), problem="酗酒误事").id)
     proposed = feng.open(f"/tasks/{personal}/matter").form(f"/tasks/{personal}/matter")["fields"]["text"]
     assert proposed == "", "what came of criticism is proposed to nobody who has not read it"
@@ -175,14 +175,14 @@ def test_matter_created_from_a_home_visit_does_not_copy_the_visit_note(visitor, 
         visit = db.session.scalars(select(Visit)).first()
         visit.note, visit.made_on, visit.made_by = "屋后排水沟堵了", visit.planned_for, "冯月好"
         page_of_visit = f"/visits/{visit.id}"
-    feng, address = visitor("feng"), f"{page_of_visit}/matter"
-    assert f'href="{address}"' in feng.open(page_of_visit)
-    page = feng.open(address)
+    feng, url = visitor("feng"), f"{page_of_visit}/matter"
+    assert f'href="{url}"' in feng.open(page_of_visit)
+    page = feng.open(url)
     assert "屋后排水沟堵了" in page, "to be read while one writes"
-    assert page.form(address)["fields"]["text"] == ""
-    first = feng.submit(page, address, status=303, text="东一祠堂后面的水沟要清").location
+    assert page.form(url)["fields"]["text"] == ""
+    first = feng.submit(page, url, status=303, text="东一祠堂后面的水沟要清").location
     assert "屋后排水沟堵了" not in feng.open(first)
-    assert feng.post(address).location == first
+    assert feng.post(url).location == first
     assert f'href="{page_of_visit}"' in feng.open(first)
     assert f'href="{first}"' in feng.open(page_of_visit)
 

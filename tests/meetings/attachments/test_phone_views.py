@@ -29,13 +29,13 @@ FILES = "/meetings/1/files"
 
 
 def new_code():
-    """Issue a code as 冯月好, who writes the first record, and return its address."""
+    """Issue a code as 冯月好, who writes the first record, and return its URL."""
     return f"/u/{open_upload(loaded(1), by=account('feng'), at=now()).code}"
 
 
 @pytest.fixture
 def code(hold, in_db):
-    """The address of a code for a draft of 东一, which holds words that no phone should see."""
+    """The URL of a code for a draft of 东一, which holds words that no phone should see."""
     hold(ready, "东一")
     return in_db(new_code)
 
@@ -52,7 +52,7 @@ def send(phone, code, *pages, htmx=False, status=200):
 
 
 def watched(page):
-    """The address at which the page asks for changes."""
+    """The URL at which the page asks for changes."""
     return next(div["hx-get"] for div in page.document.all("div") if div.get("class") == "watch")
 
 
@@ -83,8 +83,8 @@ def test_upload_code_is_bound_to_the_first_phone_that_uses_it(code, phone):
     form = other.open(code)
     send(first, code, photograph("red"))
     other.open(code, status=404)
-    for address in (code, f"{code}/finish"):
-        other.submit(form, address, status=404)
+    for url in (code, f"{code}/finish"):
+        other.submit(form, url, status=404)
     send(first, code, photograph("green"))
 
 

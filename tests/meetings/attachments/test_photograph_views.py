@@ -65,10 +65,10 @@ def test_htmx_photograph_upload_shows_errors_and_keeps_the_typed_captions(feng):
 def test_photograph_is_visible_to_readers_of_any_record_that_has_it(feng, visitor, begin):
     add(feng, "red", key=begin(kinds=("life_meeting",), day=ago(1)))
     add(feng, "red", "green")
-    addresses = re.findall(r"/meetings/photographs/\w+", feng.open(PRINT).html)
-    assert len({feng.client.get(address).data for address in addresses}) == 2
-    assert visitor("liang").client.get(addresses[0]).status_code == 200, "also a file of the 组织生活会"
-    visitor("jie").open(addresses[0], status=404)
+    urls = re.findall(r"/meetings/photographs/\w+", feng.open(PRINT).html)
+    assert len({feng.client.get(url).data for url in urls}) == 2
+    assert visitor("liang").client.get(urls[0]).status_code == 200, "also a file of the 组织生活会"
+    visitor("jie").open(urls[0], status=404)
 
 
 def test_removed_photograph_can_be_restored_with_its_caption_within_a_day(feng, in_db):

@@ -131,15 +131,15 @@ def test_attachments_of_a_record_with_criticism_are_hidden_from_the_village(visi
     path, (frozen_path,) = f"{FILES}/1", file_links(visitor("feng").open(VERSION))
     for login, reads in (("feng", True), ("mai", True), ("liang", False)):
         somebody = visitor(login)
-        for address in (path, f"{path}?small=y", frozen_path, f"/meetings/photographs/{digest}"):
-            assert somebody.client.get(address).status_code == (200 if reads else 403), (login, address)
-        for address in (RECORD, VERSION, f"{RECORD}/documents/print"):
-            assert ("张三的意见" in somebody.open(address)) is reads, (login, address)
+        for url in (path, f"{path}?small=y", frozen_path, f"/meetings/photographs/{digest}"):
+            assert somebody.client.get(url).status_code == (200 if reads else 403), (login, url)
+        for url in (RECORD, VERSION, f"{RECORD}/documents/print"):
+            assert ("张三的意见" in somebody.open(url)) is reads, (login, url)
         assert ("<h2>附件" in somebody.open(VERSION)) is reads, login
     assert "有 1 个附件" in visitor("ji").open(RECORD)
     if by_mark:
         in_db(lambda: setattr(loaded(1).sitting.items[-1], "is_criticism", False))
-        statuses = [visitor("liang").client.get(address).status_code for address in (path, frozen_path)]
+        statuses = [visitor("liang").client.get(url).status_code for url in (path, frozen_path)]
         assert statuses == [200, 403], "the version that was finalised keeps what it withheld"
 
 

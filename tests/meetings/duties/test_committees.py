@@ -129,6 +129,6 @@ def test_branch_with_a_vacancy_is_advised_to_fill_it_not_to_found_a_committee(vi
         sit_on_committee("东二")
         grow(8)
         enter(member("东二委员1"), FactKind.DIED, f"{YEAR}-01-20")
-        address = f"/units/{unit('东二').id}"
-    page = visitor("lin").open(address)
+        url = f"/units/{unit('东二').id}"
+    page = visitor("lin").open(url)
     assert ("应及时补选" in page, "应设立支部委员会" in page) == (True, False)

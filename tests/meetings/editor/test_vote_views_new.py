@@ -30,14 +30,14 @@ def test_vote_form_has_no_ballot_fields_if_the_rule_allows_no_secret_ballot(feng
 def test_vote_form_preselects_the_given_item_unless_it_is_criticism(recorder_of, in_db):
     feng = recorder_of(headings=["修村道", "装灯", "互评"])
     in_db(lambda: setattr(loaded(1).sitting.items[2], "is_criticism", True))
-    for address, item, subject in (
+    for link, item, subject in (
         (url() + "&item=2", "2", "装灯"),
         (url() + "&subject=装灯", "2", "装灯"),
         (url() + "&item=3", "0", ""),
         (url() + "&subject=" + "长" * 101, "0", "长" * 100),
         (url("admission") + "&item=2", "2", ""),
     ):
-        page = feng.open(address)
+        page = feng.open(link)
         assert (fields_of(page)["item_id"], fields_of(page)["subject"], "互评" in page) == (item, subject, False)
 
 

@@ -1,4 +1,4 @@
-"""Addresses, forms and links of the pages of votes."""
+"""URLs, forms and links of the pages of votes."""
 
 import re
 

@@ -69,9 +69,9 @@ def test_documents_of_a_final_record_are_rendered_from_its_frozen_version(visito
 
 
 def test_documents_page_of_a_meeting_has_a_working_link_to_every_document(visitor, hold, in_db):
-    address, feng = f"/meetings/{hold(with_votes_and_grades)}/documents", visitor("feng")
-    page, documents = feng.open(address), []
-    for link in dict.fromkeys(a["href"] for a in page.document.all("a") if a["href"].startswith(f"{address}/")):
+    url, feng = f"/meetings/{hold(with_votes_and_grades)}/documents", visitor("feng")
+    page, documents = feng.open(url), []
+    for link in dict.fromkeys(a["href"] for a in page.document.all("a") if a["href"].startswith(f"{url}/")):
         if link.endswith(".docx"):
             answer = feng.client.get(link)
             title = words_of(answer.data).split()[0]
@@ -79,7 +79,7 @@ def test_documents_page_of_a_meeting_has_a_working_link_to_every_document(visito
         else:
             documents.append(f"{link} {feng.open(link).document.text('h1')}")
     assert (
-        "\n".join(documents).replace(address, "")
+        "\n".join(documents).replace(url, "")
         == """\
 /print 打印会议记录
 /record.docx 会议记录… 第1版.docx: 支部党员大会会议记录
@@ -110,19 +110,19 @@ def test_documents_page_of_a_meeting_has_a_working_link_to_every_document(visito
 
 
 def test_ballots_and_vote_papers_are_served_at_their_urls(visitor, hold):
-    address, feng = f"/meetings/{hold(with_votes_and_grades)}/documents", visitor("feng")
-    assert [">李某<" in feng.open(f"{address}/{key}?names=李某") for key in ("ballot", "assessment")] == [True, False]
-    assert ["沿虚线" in feng.open(f"{address}/{key}") for key in ("votes/2/ballot", "votes/2")] == [True, False]
-    assert name_of(feng.client.get(f"{address}/votes/2/request.docx")).startswith("报党委的请示 接收梁某 十一月")
+    url, feng = f"/meetings/{hold(with_votes_and_grades)}/documents", visitor("feng")
+    assert [">李某<" in feng.open(f"{url}/{key}?names=李某") for key in ("ballot", "assessment")] == [True, False]
+    assert ["沿虚线" in feng.open(f"{url}/{key}") for key in ("votes/2/ballot", "votes/2")] == [True, False]
+    assert name_of(feng.client.get(f"{url}/votes/2/request.docx")).startswith("报党委的请示 接收梁某 十一月")
     for path in ("votes/99", "votes/1/request", "other"):
-        feng.open(f"{address}/{path}", status=404)
+        feng.open(f"{url}/{path}", status=404)
     assert 'id="vote-2"' in feng.open("/meetings/1")
 
 
 def test_record_without_grades_has_no_assessment_summary_and_logs_no_export(visitor, begin, in_db):
-    address, feng = f"/meetings/{begin()}/documents", visitor("feng")
-    assert "没有登记民主测评" in feng.open(f"{address}/assessment-summary", status=409)
-    assert re.match("草稿，.+ 冯月好打印", words_of(feng.client.get(f"{address}/record.docx").data))
+    url, feng = f"/meetings/{begin()}/documents", visitor("feng")
+    assert "没有登记民主测评" in feng.open(f"{url}/assessment-summary", status=409)
+    assert re.match("草稿，.+ 冯月好打印", words_of(feng.client.get(f"{url}/record.docx").data))
     assert in_db(lambda: logged("access.")) == []
 
 

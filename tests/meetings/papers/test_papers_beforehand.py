@@ -18,20 +18,20 @@ DAY = soon(7)
 
 def test_ballot_of_a_planned_election_lists_the_typed_candidates(visitor, hold):
     key, feng = hold(published, "东一", DAY, kinds=("members_meeting", "committee_election")), visitor("feng")
-    address = f"/meetings/planned/{key}/ballot"
-    assert f'href="{address}"' in feng.open(f"/calendar/events/{key}/replies").html
-    blank = feng.open(address)
+    url = f"/meetings/planned/{key}/ballot"
+    assert f'href="{url}"' in feng.open(f"/calendar/events/{key}/replies").html
+    blank = feng.open(url)
     assert "东一有选举权的 8 人。打印时" in blank
     assert "另选他人" not in blank
-    page = feng.open(f"{address}?{urlencode(NAMES)}")
+    page = feng.open(f"{url}?{urlencode(NAMES)}")
     assert (
         f"东一经济社支部委员会 {day(DAY)} 选举支部委员会委员，应选 2 名 候选人姓名 赞成 反对 弃权 罗耀祥 李丽华 冯月好 另选他人"
         in page.words
     )
-    assert f"{address}.docx?names=" in page
-    assert name_of(feng.client.get(f"{address}.docx", query_string=NAMES)) == f"空白选票 十二月主题党日 {DAY}.docx"
+    assert f"{url}.docx?names=" in page
+    assert name_of(feng.client.get(f"{url}.docx", query_string=NAMES)) == f"空白选票 十二月主题党日 {DAY}.docx"
     for count in (30, 31):
-        assert ("最多 30 人" in feng.open(f"{address}?names={'李某、' * count}")) is (count == 31)
+        assert ("最多 30 人" in feng.open(f"{url}?names={'李某、' * count}")) is (count == 31)
     feng.open(f"/meetings/planned/{key}/record", status=404)
 
 

@@ -13,7 +13,7 @@ PAGE = "/meetings/1/minutes"
 
 
 def write(person, text, **more):
-    """Save the minutes, and return the addresses of their proposals."""
+    """Save the minutes, and return the URLs of their proposals."""
     person.fill_in(PAGE, "/meetings/1/items/1", **{"item1-text": text}, **more)
     return list(dict.fromkeys(re.findall(r"/meetings/1/proposals/\w+", person.open(PAGE).html)))
 
@@ -53,9 +53,9 @@ def test_refusal_of_an_entered_vote_or_task_says_that_it_came_too_late(visitor, 
     feng.post("/meetings/1/absences", act="absent:0", shown="")
     text = "讨论村口停车场。举手表决，赞成7票，反对1票，弃权1票。\n停车线由罗耀祥负责重画。\n路灯由何炳坤负责更换。"
     vote, task, open_task = write(feng, text)
-    for address in (vote, task):
-        feng.post(address, status=303, act="take", subject="停车场")
-        assert "已经记入，“不记入”没有办成" in feng.post(address, status=409, act="refuse")
+    for link in (vote, task):
+        feng.post(link, status=303, act="take", subject="停车场")
+        assert "已经记入，“不记入”没有办成" in feng.post(link, status=409, act="refuse")
     for _ in range(2):
         feng.post(open_task, status=303, act="refuse")
     assert in_db(lambda: (len(loaded(1).votes), len(loaded(1).tasks))) == (1, 1)

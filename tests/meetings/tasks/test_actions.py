@@ -37,11 +37,11 @@ def given(in_db):
 def test_task_owners_are_matched_to_the_roll_and_unknown_names_are_reported(visitor, in_db, begin):
     key = begin("东一", headings=["修路"])
     feng = visitor("feng")
-    address = f"/meetings/{key}/tasks/new?item=1"
-    page = feng.open(address)
+    url = f"/meetings/{key}/tasks/new?item=1"
+    page = feng.open(url)
     held = ago(3)
-    assert "期限不能早于" in feng.submit(page, address, status=422, text="量路", owner_name="甲", due_on="2020-1-1")
-    answer = feng.submit(page, address, status=303, text="量路", owner_name="甲/何炳坤", due_on=str(held))
+    assert "期限不能早于" in feng.submit(page, url, status=422, text="量路", owner_name="甲", due_on="2020-1-1")
+    answer = feng.submit(page, url, status=303, text="量路", owner_name="甲/何炳坤", due_on=str(held))
     shown = feng.open(answer.location)
     assert all(words in shown for words in ("没有对上“甲”", "何炳坤：量路"))
     assert in_db(lambda: logged("task.given")) == [f"冯月好交办任务 量路：甲/何炳坤，期限 {day(held)}"]
@@ -49,11 +49,11 @@ def test_task_owners_are_matched_to_the_roll_and_unknown_names_are_reported(visi
 
 
 def test_task_added_by_htmx_is_rendered_into_the_task_list(visitor, begin):
-    feng, address = visitor("feng"), f"/meetings/{begin('东一', headings=['修路'])}/tasks/new?item=1"
-    page = feng.open(address)
+    feng, url = visitor("feng"), f"/meetings/{begin('东一', headings=['修路'])}/tasks/new?item=1"
+    page = feng.open(url)
     for text, status in (("", 422), ("买灯", 200)):
-        fields = page.form(address)["fields"] | {"text": text, "owner_name": "甲"}
-        part = feng.client.post(address, data=fields, headers=feng.headers(True) | {"HX-Target": "tasks"})
+        fields = page.form(url)["fields"] | {"text": text, "owner_name": "甲"}
+        part = feng.client.post(url, data=fields, headers=feng.headers(True) | {"HX-Target": "tasks"})
         assert (part.status_code, part.headers["HX-Retarget"]) == (status, "#tasks")
 
 
@@ -164,10 +164,10 @@ def test_task_list_can_be_filtered_and_is_sorted_by_due_date(visitor, in_db, giv
 def test_a_task_is_corrected_as_long_as_its_record_is_open(visitor, in_db, begin):
     record = begin("东一")
     task = in_db(lambda: give_task(loaded(record), None, Task(text="量路", owner_name="何炳坤、罗耀样、")).id)
-    feng, address = visitor("feng"), f"/tasks/{task}/edit"
-    assert "没有对上“罗耀样”" in feng.open(feng.fill_in(address).location)
-    page = feng.open(address)
-    feng.submit(page, address, status=303, owner_name="罗 耀 祥 何炳坤", due_on="2031-2-3", text="量路宽", problem="窄")
+    feng, url = visitor("feng"), f"/tasks/{task}/edit"
+    assert "没有对上“罗耀样”" in feng.open(feng.fill_in(url).location)
+    page = feng.open(url)
+    feng.submit(page, url, status=303, owner_name="罗 耀 祥 何炳坤", due_on="2031-2-3", text="量路宽", problem="窄")
     with in_db:
         stored = one(Task)
         assert (len(stored.owners), stored.text, stored.problem, stored.due_on.year) == (2, "量路宽", "窄", 2031)
@@ -178,8 +178,8 @@ def test_a_task_is_corrected_as_long_as_its_record_is_open(visitor, in_db, begin
             "2031年2月3日",
             "窄",
         ]
-    feng.submit(page, address, status=409, owner_name="别人")
-    assert "期限不能早于" in feng.fill_in(address, status=422, due_on="2020-1-1")
+    feng.submit(page, url, status=409, owner_name="别人")
+    assert "期限不能早于" in feng.fill_in(url, status=422, due_on="2020-1-1")
 
 
 def test_task_can_be_withdrawn_unless_a_later_meeting_has_followed_it_up(visitor, in_db, begin):

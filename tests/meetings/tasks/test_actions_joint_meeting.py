@@ -17,8 +17,8 @@ def owner_ids(task):
 
 
 def test_joint_meeting_task_can_be_assigned_to_a_cadre_of_another_branch(visitor, in_db, begin):
-    wen, address = visitor("wen"), f"/meetings/{begin('樵东村', kinds=JOINT)}/tasks/new"
-    given = wen.fill_in(address, text="协调改造公交站", owner_name="陈立民")
+    wen, url = visitor("wen"), f"/meetings/{begin('樵东村', kinds=JOINT)}/tasks/new"
+    given = wen.fill_in(url, text="协调改造公交站", owner_name="陈立民")
     branch = in_db(lambda: member("陈立民").branch.short_name)
     assert f"陈立民（{branch}）也看得到这项任务" in wen.open(given.location)
     assert "协调改造公交站" in visitor("chen").open("/tasks?mine=y")

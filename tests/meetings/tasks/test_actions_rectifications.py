@@ -75,11 +75,11 @@ def test_criticism_task_is_withheld_on_all_pages_even_without_an_agenda_item(vis
 
 
 def test_task_form_mentions_restricted_access_only_for_a_criticism_item(visitor, hold):
-    address, feng = (
+    url, feng = (
         f"/meetings/{hold(found_wanting, is_criticism=True, kinds=('members_meeting',))}/tasks/new",
         visitor("feng"),
     )
-    assert ["只给本支部" in feng.open(address + query) for query in ("?item=1", "")] == [True, False]
+    assert ["只给本支部" in feng.open(url + query) for query in ("?item=1", "")] == [True, False]
 
 
 def test_every_task_form_says_who_can_read_the_task(visitor, hold):
@@ -88,8 +88,8 @@ def test_every_task_form_says_who_can_read_the_task(visitor, hold):
         hold(found_wanting, is_criticism=True, kinds=("members_meeting",), headings=["甲", "乙"]),
         visitor("feng"),
     )
-    for address in (f"/meetings/{key}/minutes", f"/meetings/{key}/tasks/new", "/tasks/1/edit"):
-        assert "上级也看得到这一句" in feng.open(address), address
+    for url in (f"/meetings/{key}/minutes", f"/meetings/{key}/tasks/new", "/tasks/1/edit"):
+        assert "上级也看得到这一句" in feng.open(url), url
     assert "整改清单，上级也看得到" in feng.open(f"/meetings/{key}/tasks/new")
     assert "看得到查出的问题" in feng.open("/tasks/1/owner")
 
@@ -100,10 +100,10 @@ def test_reassigning_a_criticism_task_is_offered_only_to_readers_of_the_criticis
 
 
 def test_printed_rectification_list_shows_problems_that_are_not_criticism(visitor, hold):
-    address = f"/meetings/{hold(found_wanting)}/documents/rectification"
+    url = f"/meetings/{hold(found_wanting)}/documents/rectification"
     liang = visitor("liang")
     assert "公开不及时" in liang.open("/tasks/1")
-    for text in (liang.open(address), words_of(liang.client.get(f"{address}.docx").data)):
+    for text in (liang.open(url), words_of(liang.client.get(f"{url}.docx").data)):
         for words in ("支部委员会《十一月党员大会》", "=站务公开不及时", "党支部书记（签字）"):
             assert words in text
 
@@ -116,11 +116,11 @@ def test_yearly_rectification_list_omits_problems_from_void_records(visitor, in_
         meeting = found_wanting(day=date(year, 5, 2))
         give_task(meeting, None, Task(text="修好", owner_name="何某", problem="灯暗"))
         close_task(meeting.tasks[0], "已公开", done_on=date(year, 7, 1))
-        address = f"/meetings/books/{meeting.unit_id}/rectification"
+        url = f"/meetings/books/{meeting.unit_id}/rectification"
     feng = visitor("feng")
-    assert "没有写明问题的任务" in feng.open(f"{address}?year={year + 1}")
-    assert f"{address}.xlsx?year={year}" in feng.open(f"{address}?year={year}")
-    answer = feng.client.get(f"{address}.xlsx?year={year}")
+    assert "没有写明问题的任务" in feng.open(f"{url}?year={year + 1}")
+    assert f"{url}.xlsx?year={year}" in feng.open(f"{url}?year={year}")
+    answer = feng.client.get(f"{url}.xlsx?year={year}")
     assert name_of(answer) == f"整改清单 东一 {year}年.xlsx"
     assert (
         sheets_in(answer, year)

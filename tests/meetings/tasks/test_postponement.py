@@ -88,14 +88,14 @@ def test_following_the_text_keeps_a_postponement_and_a_handover(context, deadlin
 
 def test_forms_and_message_say_when_a_task_appears_on_the_dashboard(visitor, in_db):
     in_db(lambda: started("东一"))
-    feng, address = visitor("feng"), "/meetings/1/tasks/new"
-    assert TaskForm.dashboard_hint in feng.open(address)
+    feng, url = visitor("feng"), "/meetings/1/tasks/new"
+    assert TaskForm.dashboard_hint in feng.open(url)
     for due_on, message, is_on_dashboard in (
         ("", "没有期限，不会出现在责任人的工作台", False),
         (soon(8), f"有账号的责任人从{day(soon(1))}起在工作台看到", False),
         (soon(7), "有账号的责任人现在就在工作台看到", True),
     ):
-        given = feng.fill_in(address, text=f"量路{due_on}号", owner_name="冯月好", due_on=str(due_on))
+        given = feng.fill_in(url, text=f"量路{due_on}号", owner_name="冯月好", due_on=str(due_on))
         page = feng.open(given.location)
         assert f"任务已交办。{message}" in page
         assert (f"量路{due_on}号" in feng.open("/")) is is_on_dashboard

@@ -4,20 +4,20 @@ from tests.meetings.helpers import loaded
 from tests.meetings.votes.helpers import versions
 from tests.support.log import logged_facts
 
-ADDRESS = "/meetings/1/assessments"
+URL = "/meetings/1/assessments"
 
 
 def test_assessment_form_saves_all_tallies_and_can_grade_the_rest_as_qualified(recorder_of, in_db):
     feng = recorder_of(kinds=("member_review",), absent=["关树根"])
-    page = feng.open(ADDRESS)
+    page = feng.open(URL)
     for words in ("到会填测评票的 9 人，评定等次的正式党员 9 人", "预备党员 麦小苗：参加测评，不评定等次。"):
         assert words in page
-    assert page.form(ADDRESS)["fields"]["basic_2"] == ""
+    assert page.form(URL)["fields"]["basic_2"] == ""
     typed = {"excellent_2": "3", "qualified_2": "2", "basic_2": "0", "invalid_2": "1", "grade_2": "excellent"}
-    refused = feng.submit(page, ADDRESS, status=422, qualified_3="10", **typed)
+    refused = feng.submit(page, URL, status=422, qualified_3="10", **typed)
     assert "多于到会的 9 人" in refused
-    assert feng.submit(refused, ADDRESS, qualified_3="", others="y").location == "/meetings/1/minutes#assessments"
-    assert feng.open(ADDRESS).form(ADDRESS)["fields"].items() >= typed.items()
+    assert feng.submit(refused, URL, qualified_3="", others="y").location == "/meetings/1/minutes#assessments"
+    assert feng.open(URL).form(URL)["fields"].items() >= typed.items()
     summaries = in_db(lambda: [row.summary_text for row in loaded(1).assessments])
     assert summaries == ["优秀 3、合格 2、废票 1；评定为优秀", *["评定为合格"] * 8]
     assert in_db(lambda: logged_facts("assessment.saved")) == [("冯月好", 9)]
@@ -25,11 +25,11 @@ def test_assessment_form_saves_all_tallies_and_can_grade_the_rest_as_qualified(r
 
 
 def test_concurrent_assessment_edit_shows_both_versions_to_choose_from(visitor, feng, in_db):
-    feng.fill_in(ADDRESS, excellent_2="3", basic_5="1")
-    page = feng.open(ADDRESS)
-    visitor("wen").fill_in(ADDRESS, grade_2="excellent")
-    answer = feng.submit(page, ADDRESS, status=409, basic_3="1")
+    feng.fill_in(URL, excellent_2="3", basic_5="1")
+    page = feng.open(URL)
+    visitor("wen").fill_in(URL, grade_2="excellent")
+    answer = feng.submit(page, URL, status=409, basic_3="1")
     assert versions(answer) == ["优秀 3", "优秀 3；评定为优秀", "基本合格 1", "没有登记"]
     assert 'href="#excellent_3"' in answer
-    feng.submit(answer, ADDRESS, status=303)
+    feng.submit(answer, URL, status=303)
     assert in_db(lambda: [row.summary_text for row in loaded(1).assessments]) == ["优秀 3", "基本合格 1", "基本合格 1"]

@@ -18,7 +18,7 @@ BUSY = "正在生成另外两份工作手册"
 
 @pytest.fixture
 def url(in_db):
-    """Return a function for the addresses of a yearbook with a photographed page."""
+    """Return a function for the URLs of a yearbook with a photographed page."""
     with in_db:
         add_photographed_record(ago(3), [page_called("甲.jpg")])
         unit_id, year = unit("东一").id, ago(3).year

@@ -53,7 +53,7 @@ def office(visitor, in_db, monkeypatch):
 
 
 def imported(office, *names, on=LAST_YEAR):
-    """Import these people with this day, and return the address of the batch and the words of its preview."""
+    """Import these people with this day, and return the URL of the batch and the words of its preview."""
     path = uploaded(office, roster(*names), day=str(on))
     words = office.open(path).words
     confirmed_page(office, path)

@@ -25,7 +25,7 @@ def plans(in_db):
 
 @pytest.fixture
 def of_village(in_db):
-    """Return the address of the list of 樵东村."""
+    """Return the URL of the list of 樵东村."""
     return in_db(lambda: f"/visits?unit={unit('樵东村').id}")
 
 

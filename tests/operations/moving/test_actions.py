@@ -42,7 +42,7 @@ def town(monkeypatch):
 
 @pytest.fixture
 def url():
-    """The address of an empty PostgreSQL database, for its owner, who is no superuser."""
+    """The URL of an empty PostgreSQL database, for its owner, who is no superuser."""
     name = f"xiqiao_{uuid4().hex[:12]}"
     with engines.administration().connect() as connection:
         connection.execute(text(f"CREATE ROLE {name} LOGIN CREATEDB PASSWORD 'garden'"))

@@ -34,8 +34,8 @@ def readers_of(beginning):
 
 
 def test_privacy_notice_says_that_town_readers_see_the_member_list_in_the_yearbook(visitor, in_db):
-    address = in_db(lambda: f"/meetings/books/{unit('东一').id}/book?year={today().year}")
-    assert "姓名 性别 身份 入党日期 转正日期 党小组" in visitor("ji").open(address).words
+    url = in_db(lambda: f"/meetings/books/{unit('东一').id}/book?year={today().year}")
+    assert "姓名 性别 身份 入党日期 转正日期 党小组" in visitor("ji").open(url).words
     readers = in_db(lambda: readers_of("党员名册"))
     assert "镇级查阅人在支部工作手册里看得到姓名、性别、身份、入党和转正日期、党小组" in readers
 

@@ -45,9 +45,9 @@ def app(engine, monkeypatch):
 
 
 def link_called(page, label):
-    """Return the address of the page's only link whose text begins with `label`."""
-    (address,) = re.findall(rf'<a [^>]*href="([^"]+)"[^>]*>{label}', page.html)
-    return address
+    """Return the URL of the page's only link whose text begins with `label`."""
+    (url,) = re.findall(rf'<a [^>]*href="([^"]+)"[^>]*>{label}', page.html)
+    return url
 
 
 def rows_in(workbook):

@@ -42,11 +42,11 @@ def app(engine, monkeypatch):
 
 
 def test_used_slip_opens_only_on_its_phone_and_finishes_the_half_scored_sheet(visitor, in_db):
-    [address] = in_db(lambda: [f"/judge-slips/{code_of(slip)}" for slip in slips_of(loaded(1)).values()])
-    assert "别的手机上用过" in visitor().open(address, status=404)
+    [url] = in_db(lambda: [f"/judge-slips/{code_of(slip)}" for slip in slips_of(loaded(1)).values()])
+    assert "别的手机上用过" in visitor().open(url, status=404)
     phone = visitor()
     phone.client.set_cookie("xiqiao_device", DEVICE)
-    phone.fill_in(address)
+    phone.fill_in(url)
     assert "门牌缺失" in phone.open("/sheets/1")
     phone.fill_in("/sheets/1", **{"m3-entry": "50"})
     phone.fill_in("/sheets/1/submission")

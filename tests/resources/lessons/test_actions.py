@@ -1,4 +1,4 @@
-"""党史大课堂: videos by their address and documents, found by topic; nobody counts who looks."""
+"""党史大课堂: videos by their URL and documents, found by topic; nobody counts who looks."""
 
 import io
 
@@ -30,10 +30,10 @@ def test_member_finds_lessons_by_search_and_opens_their_video_or_file(visitor):
         assert ("读懂党章" in hebo.open(f"/lessons?words={words}").html) is is_found, words
 
 
-def test_a_lesson_needs_a_web_address_or_a_file(visitor):
+def test_a_lesson_needs_a_url_or_a_file(visitor):
     office = visitor("zhou")
-    for address in ("vbscript:alert(1)", "党史大课堂", "ftp://example.cn/a", "//example.cn/a"):
-        assert "这不是网址" in add(office, address=address, status=422), address
+    for url in ("vbscript:alert(1)", "党史大课堂", "ftp://example.cn/a", "//example.cn/a"):
+        assert "这不是网址" in add(office, address=url, status=422), url
     assert "请填写视频网址，或者选一个文件。" in add(office, status=422)
 
 

@@ -1,4 +1,4 @@
-"""Import of a file with marks that a device could not send, and the address of the former service worker."""
+"""Import of a file with marks that a device could not send, and the URL of the former service worker."""
 
 from flask import Blueprint, Response, current_app, make_response, request
 from flask_login import current_user

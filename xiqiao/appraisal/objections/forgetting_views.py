@@ -4,7 +4,7 @@ from flask import Blueprint, Response
 from flask_login import current_user
 
 from xiqiao.appraisal.objections.forgetting import forget_objectors
-from xiqiao.appraisal.objections.station_star import objection_address
+from xiqiao.appraisal.objections.station_star import objection_url
 from xiqiao.appraisal.objections.views import editable_objection
 from xiqiao.core.forms import FinalRemovalForm, form_view
 
@@ -19,7 +19,7 @@ def remove(round_id: int, objection_id: int) -> Response:
         FinalRemovalForm(),
         lambda: forget_objectors([objection], why="本人要求", by=current_user),
         "已删除异议人信息。",
-        (objection_address(objection), objection.station.name),
+        (objection_url(objection), objection.station.name),
         heading="删除异议人信息",
         submit="删除异议人信息",
         danger=True,

@@ -1,4 +1,4 @@
-"""试评: pages on which judges practise on samples and compare their marks. The addresses call it “drill”."""
+"""试评: pages on which judges practise on samples and compare their marks. The URLs call it “drill”."""
 
 from flask import Blueprint, Response, abort, request
 

@@ -19,7 +19,7 @@ from xiqiao.core.pages import render_page
 from xiqiao.core.paging import paginate
 from xiqiao.files.store import send
 
-# The endpoints keep the name of the address /progress.
+# The endpoints keep the name of the route /progress.
 bp = Blueprint("progress", __name__, url_prefix="/rounds/<int:round_id>")
 
 

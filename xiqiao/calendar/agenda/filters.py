@@ -1,4 +1,4 @@
-"""Parameters in the addresses of calendar pages and of lists of events."""
+"""Parameters in the URLs of calendar pages and of lists of events."""
 
 from contextlib import suppress
 from datetime import date
@@ -76,7 +76,7 @@ def usual_scope() -> Scope:
 
 
 def day_or_404(year: int, month: int, day: int = 1) -> date:
-    """Return the day that an address names; 404 if it does not exist or is outside the calendar's years."""
+    """Return the day that a URL names; 404 if it does not exist or is outside the calendar's years."""
     with suppress(ValueError):
         if year in YEARS:
             return date(year, month, day)

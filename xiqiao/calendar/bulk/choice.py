@@ -126,7 +126,7 @@ def _matches(words: str) -> Iterator[ColumnElement[bool]]:
 
 
 def chosen_events(form: EventChoice) -> Select[Event]:
-    """Select the events that the address names. Raises RuleBroken for an invalid condition, which would add events."""
+    """Select the events that the URL names. Raises RuleBroken for an invalid condition, which would add events."""
     if "unread_condition" in g:  # set by `QueryForm.read`, which has dropped the condition
         raise RuleBroken(f"{g.unread_condition}更正后再勾选。")
     if form.chosen.data:

@@ -26,7 +26,7 @@ class FeedKind(Labelled):
 
 
 class Feed(Model):
-    """Address of a feed, which an account made for itself and can revoke."""
+    """URL of a feed, which an account made for itself and can revoke."""
 
     __table_args__ = (Index("ix_feed_account", "account_id", "revoked_at"),)
 

@@ -27,7 +27,7 @@ def url_after_change(event: Event) -> str:
 
 
 def undo_move(subject: Reference, restore: Callable[[], None], by: Person) -> str:
-    """Restore a moved event and announce its former time. Return the address of the next page."""
+    """Restore a moved event and announce its former time. Return the URL of the next page."""
     event = visible_event(subject.id)
     if event.state is EventState.HELD:
         raise RuleBroken("活动的记录已经定稿，不能撤回改期。")

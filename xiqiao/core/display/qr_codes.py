@@ -1,4 +1,4 @@
-"""Template filters for addresses that are shown as QR codes."""
+"""Template filters for URLs that are shown as QR codes."""
 
 from ipaddress import ip_address
 from urllib.parse import urlsplit
@@ -6,23 +6,23 @@ from urllib.parse import urlsplit
 import segno
 
 
-def qr(address: str) -> str:
-    """Return the QR code of an address as a data URI, so that no other server learns the address.
+def qr(url: str) -> str:
+    """Return the QR code of a URL as a data URI, so that no other server learns the URL.
 
     Its background is white, since some apps darken pages.
     """
-    return segno.make(address, micro=False).svg_data_uri(scale=3, light="#fff")
+    return segno.make(url, micro=False).svg_data_uri(scale=3, light="#fff")
 
 
-def is_bare_ip(address: str) -> bool:
-    """Return whether the address names its host by number, which seldom opens on mobile data and stops WeChat."""
+def is_bare_ip(url: str) -> bool:
+    """Return whether the URL names its host by number, which seldom opens on mobile data and stops WeChat."""
     try:
-        ip_address(urlsplit(address).hostname or "")
+        ip_address(urlsplit(url).hostname or "")
     except ValueError:
         return False
     return True
 
 
-def is_loopback(address: str) -> bool:
-    """Return whether the address is a loopback one, which is useless in a QR code."""
-    return urlsplit(address).hostname in ("127.0.0.1", "localhost", "::1")
+def is_loopback(url: str) -> bool:
+    """Return whether the URL has a loopback host, which is useless in a QR code."""
+    return urlsplit(url).hostname in ("127.0.0.1", "localhost", "::1")

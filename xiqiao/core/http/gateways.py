@@ -1,4 +1,4 @@
-"""WSGI middleware for the proxies in front: whose forwarded headers count, and the public server's own address."""
+"""WSGI middleware for the proxies in front: whose forwarded headers count, and the public server's own URL."""
 
 from collections.abc import Iterable, Sequence
 from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
@@ -18,7 +18,7 @@ def behind_proxies(application: WSGIApplication, settings: Settings) -> WSGIAppl
     hops = settings.trusted_proxies or int(bool(settings.gateway))
     senders: Networks = settings.gateway_networks
     if settings.public and settings.public_url:
-        application = _at_address(application, prefix=settings.public_prefix, is_secure=settings.is_secure)
+        application = _at_url(application, prefix=settings.public_prefix, is_secure=settings.is_secure)
         senders = senders or LOOPBACK  # it listens on the network, even where the intranet does not
     return _believing(application, hops=hops, senders=senders) if hops else application
 
@@ -42,7 +42,7 @@ def _is_among(sender: str, networks: Networks) -> bool:
     return any(address in network for network in networks)
 
 
-def _at_address(application: WSGIApplication, *, prefix: str, is_secure: bool) -> WSGIApplication:
+def _at_url(application: WSGIApplication, *, prefix: str, is_secure: bool) -> WSGIApplication:
     """Serve under the scheme and path of `public_url`. The gateway may pass that path on, or cut it off."""
     script_name = unquote_to_bytes(prefix).decode("latin-1")  # as WSGI writes paths
 

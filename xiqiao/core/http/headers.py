@@ -22,16 +22,16 @@ FILE_POLICY = "default-src 'none'; img-src 'self'; style-src 'none'; sandbox"
 HEADERS = {
     "X-Xiqiao": "1",  # tells our answers from those of a proxy (17-responses.js)
     "X-Content-Type-Options": "nosniff",
-    # Other sites learn no addresses; the button 返回 needs the referrer (43-small-buttons.js).
+    # Other sites learn no URLs; the button 返回 needs the referrer (43-small-buttons.js).
     "Referrer-Policy": "same-origin",
     "Cross-Origin-Opener-Policy": "same-origin",
     "Cross-Origin-Resource-Policy": "same-origin",
     "Permissions-Policy": "camera=(), geolocation=(), microphone=()",
-    # Addresses of cards and feeds contain secrets, which search engines must not show.
+    # URLs of cards and feeds contain secrets, which search engines must not show.
     "X-Robots-Tag": "noindex",
 }
 F = TypeVar("F", bound=Callable[..., Any])
-#: Caching of files whose address contains their version.
+#: Caching of files whose URL contains their version.
 FOREVER = "public, max-age=31536000, immutable"
 
 

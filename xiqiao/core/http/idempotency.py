@@ -106,7 +106,7 @@ def replay_response() -> Response | None:
 
 
 def _answer_again(row: AnsweredForm) -> Response:
-    """Show the stored messages once more, and redirect to the stored address."""
+    """Show the stored messages once more, and redirect to the stored URL."""
     unseen = session.get("_flashes", ())  # the cookie may have arrived without its page
     for kind, sentence in row.messages:
         if (kind, sentence) not in unseen:

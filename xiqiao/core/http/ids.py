@@ -18,7 +18,7 @@ SIGNATURE_LENGTH = 30
 
 
 class BoundedInteger(IntegerConverter):
-    """Integer in an address. One that is too large for a column gives 404."""
+    """Integer in a URL. One that is too large for a column gives 404."""
 
     def __init__(self, url_map: Map) -> None:
         super().__init__(url_map, max=LARGEST_ID)

@@ -3,7 +3,7 @@
 It serves only views that are marked `outward`, and those that a feature admits (`admit_outward`). Nobody can sign in
 there, and its cookie is its own. A test walks all routes.
 
-A request may write, or send more than a small form, only after its sender is proved: by the code in its address
+A request may write, or send more than a small form, only after its sender is proved: by the code in its URL
 (`proved_by`), or else by a session.
 """
 
@@ -36,7 +36,7 @@ def outward_paths(app: Flask) -> list[str]:
 
 
 def init_outward(app: Flask) -> None:
-    """Check address, sender and body of each request. Call this before other functions are added to requests."""
+    """Check URL, sender and body of each request. Call this before other functions are added to requests."""
     app.extensions["outward_admissions"] = []
     if app.config["OUTWARD"]:
         _use_own_cookie(app, app.config["SETTINGS"])
@@ -44,7 +44,7 @@ def init_outward(app: Flask) -> None:
     @app.before_request
     def check_request() -> None:
         if app.config["OUTWARD"]:
-            _refuse_closed_address()
+            _refuse_closed_url()
             _check_sender()
         else:
             bodies.parse_body(bodies.INTRANET)
@@ -61,7 +61,7 @@ def admit_outward(app: Flask, is_admitted: Callable[[], bool]) -> None:
 
 
 def proved_by(find: Callable[[str], object]) -> Callable[[_View], _View]:
-    """Decorate a view that may write on the public server if `find` returns something for the `code` in its address.
+    """Decorate a view that may write on the public server if `find` returns something for the `code` in its URL.
 
     The view must still check the code itself: it also runs for a wrong one, in a read-only transaction.
     """
@@ -73,7 +73,7 @@ def proved_by(find: Callable[[str], object]) -> Callable[[_View], _View]:
     return mark
 
 
-def _refuse_closed_address() -> None:
+def _refuse_closed_url() -> None:
     if is_outward_endpoint(current_app, request.endpoint):
         return
     if not any(is_admitted() for is_admitted in current_app.extensions["outward_admissions"]):
@@ -132,7 +132,7 @@ def cookie_path() -> str:
 
 
 def outward_url(endpoint: str, **values: Any) -> str:
-    """Return an address for people outside: on the outward host, or on the intranet if there is none."""
+    """Return a URL for people outside: on the outward host, or on the intranet if there is none."""
     base = str(current_app.config["PUBLIC_URL"])
     if not base:
         return url_for(endpoint, _external=True, **values)

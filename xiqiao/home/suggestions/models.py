@@ -11,7 +11,7 @@ from xiqiao.core.db import Model, Reference, Versioned
 
 
 class Suggestion(Model, Versioned):
-    """Note to the office, with the address of the page on which it was written."""
+    """Note to the office, with the URL of the page on which it was written."""
 
     __table_args__ = (
         CheckConstraint(

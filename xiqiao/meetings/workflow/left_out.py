@@ -37,7 +37,7 @@ class Absentee(NamedTuple):
     is_left_out: bool
     #: Label of the ground in the register, if only the approval of this meeting is missing; else "".
     ground: str
-    #: Address at which the register is completed; "" if it is complete, or the person may not do so.
+    #: URL at which the register is completed; "" if it is complete, or the person may not do so.
     register_url: str
     #: The register has an entry, but one that does not hold for this day.
     has_unfit_entry: bool
@@ -47,7 +47,7 @@ class LeftOutQuestion(NamedTuple):
     #: Sentence about the missing quorum; "" if enough people came.
     shortfall: str
     absentees: list[Absentee]
-    #: People who came although the register leaves them out: name, and address of that entry or "".
+    #: People who came although the register leaves them out: name, and URL of that entry or "".
     attendees: tuple[tuple[str, str], ...] = ()
 
 

@@ -15,14 +15,14 @@ from xiqiao.imports.importers import Action, Confirmed, RowOutcome, Uncompared, 
 from xiqiao.imports.tables.rows import Row
 from xiqiao.organisation.importers import ModelImporter, Register
 from xiqiao.organisation.unit_names import normalised_name
-from xiqiao.resources.lessons.actions import save_lesson, web_address
+from xiqiao.resources.lessons.actions import save_lesson, web_url
 from xiqiao.resources.models import Lesson
 from xiqiao.resources.queries import all_lessons
 
 
-def read_address(cell: Any) -> cells.Value:
+def read_url(cell: Any) -> cells.Value:
     """Read the URL of a video by the same rule as the form."""
-    return web_address(str(cells.text(500)(cell) or "")) or None
+    return web_url(str(cells.text(500)(cell) or "")) or None
 
 
 class _Lessons(Register):
@@ -64,7 +64,7 @@ class LessonsImporter(ModelImporter):
         column_of(Lesson, "speaker", read=cells.text(40), aliases=also("主讲人 讲师 授课人"), is_required=True,
                   example="何炳坤"),
         column_of(Lesson, "minutes", aliases=also("时长 视频时长"), example="15"),
-        column_of(Lesson, "address", read=read_address, aliases=also("网址 链接 视频链接"),
+        column_of(Lesson, "address", read=read_url, aliases=also("网址 链接 视频链接"),
                   doubtful_headers="网址|链接|地址", example="https://www.xuexi.cn/1"),
     )  # fmt: skip
 

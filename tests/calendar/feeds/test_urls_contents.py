@@ -129,28 +129,28 @@ def test_undated_event_is_one_feed_entry_on_its_last_possible_day(context):
     )
 
 
-def test_single_event_ics_file_matches_its_entry_in_the_feed(address, kept, visitor):
+def test_single_event_ics_file_matches_its_entry_in_the_feed(feed_path, kept, visitor):
     got = visitor("hebo").open(f"/calendar/events/{kept}/event.ics").response
     assert got.headers["Content-Disposition"].startswith("attachment; filename=event-")
     assert got.headers["Cache-Control"] == "no-store", "of somebody signed in"
-    alone, among = (icalendar.Calendar.from_ical(answer.data) for answer in (got, read(address)))
+    alone, among = (icalendar.Calendar.from_ical(answer.data) for answer in (got, read(feed_path)))
     (event,) = alone.walk("VEVENT")
     assert event in among.walk("VEVENT")
     assert event["URL"].endswith(f"/p/{event['UID']}")
     assert (alone.get("NAME"), among["NAME"]) == (None, "西樵党建：我的活动")
 
 
-def test_feed_contains_no_phone_number_and_no_replies(address, kept):
+def test_feed_contains_no_phone_number_and_no_replies(feed_path, kept):
     answer(loaded(kept), "罗耀祥")
-    assert not re.search("13800001012|罗耀祥", read(address).text.replace("\r\n ", ""))
+    assert not re.search("13800001012|罗耀祥", read(feed_path).text.replace("\r\n ", ""))
 
 
-def test_large_feed_needs_few_sql_statements(address, statements):
+def test_large_feed_needs_few_sql_statements(feed_path, statements):
     for _ in range(15):
         published()
     db.session.commit()
     with statements() as seen:
-        read(address)
+        read(feed_path)
     assert len(seen) <= 12, seen
 
 

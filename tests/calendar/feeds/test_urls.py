@@ -1,4 +1,4 @@
-"""The address of a 订阅 is its owner's, until it is revoked; all others answer alike."""
+"""The URL of a 订阅 is its owner's, until it is revoked; all others answer alike."""
 
 import re
 
@@ -51,11 +51,11 @@ def test_only_its_owner_can_revoke_a_feed(visitor):
     hebo = visitor("hebo")
     hebo.fill_in("/calendar/feeds", kind="personal")
     feed = one(Feed)
-    address, revocation = f"/feeds/{feed.code}.ics", f"/calendar/feeds/{feed.id}/revocation"
-    assert address in hebo.open("/calendar/feeds")
+    feed_path, revocation = f"/feeds/{feed.code}.ics", f"/calendar/feeds/{feed.id}/revocation"
+    assert feed_path in hebo.open("/calendar/feeds")
     visitor("mai").post(revocation, status=404)
     hebo.fill_in("/calendar/feeds", revocation)
-    assert read(address).status_code == 404
+    assert read(feed_path).status_code == 404
     assert logged(about=feed) == [
         "何炳坤建立了订阅 西樵党建：我的活动",
         "何炳坤作废了订阅 西樵党建：我的活动",
