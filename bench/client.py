@@ -22,7 +22,7 @@ FORM = "application/x-www-form-urlencoded"
 
 
 @dataclass(frozen=True)
-class Answer:
+class Response:
     status: int
     headers: dict[str, str]
     sent: bytes
@@ -60,7 +60,7 @@ class Browser:
         body: str | bytes | None = None,
         form: str = FORM,
         more: dict[str, str] | None = None,
-    ) -> Answer:
+    ) -> Response:
         if time.monotonic() - self.used_at > 5:
             self.connection.close()  # the server may have given it up; the next request opens it again
         self.used_at = time.monotonic()
@@ -74,15 +74,17 @@ class Browser:
         for line in response.msg.get_all("Set-Cookie") or ():
             for name, morsel in SimpleCookie(line).items():
                 self.cookies[name] = morsel.value
-        return Answer(response.status, {name.lower(): value for name, value in response.getheaders()}, response.read())
+        return Response(
+            response.status, {name.lower(): value for name, value in response.getheaders()}, response.read()
+        )
 
-    def get(self, path: str) -> Answer:
+    def get(self, path: str) -> Response:
         return self.request("GET", path)
 
-    def post(self, path: str, **fields: str) -> Answer:
+    def post(self, path: str, **fields: str) -> Response:
         return self.request("POST", path, urlencode({"csrf_token": self.token, **fields}))
 
-    def upload(self, path: str, file: bytes, name: str, **fields: str) -> Answer:
+    def upload(self, path: str, file: bytes, name: str, **fields: str) -> Response:
         """Post a form with a file in it."""
         parts = {"csrf_token": self.token, **fields, "file": FileStorage(io.BytesIO(file), name)}
         boundary, body = encode_multipart(parts)
@@ -94,12 +96,12 @@ class Browser:
 
     def sign_in(self, login: str) -> None:
         self.renew_token("/sign-in")
-        answer = self.post("/sign-in", login=login, password=PASSWORD)
-        if answer.status != 303:
-            raise RuntimeError(f"{login} could not sign in: {answer.status}")
+        response = self.post("/sign-in", login=login, password=PASSWORD)
+        if response.status != 303:
+            raise RuntimeError(f"{login} could not sign in: {response.status}")
         self.renew_token("/privacy")
 
-    def suggest(self, key: str, text: str) -> Answer:
+    def suggest(self, key: str, text: str) -> Response:
         """Make a suggestion by a form with this key."""
         return self.post("/suggestions/new", form_key=key, text=text, page="/")
 

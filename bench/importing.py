@@ -24,7 +24,7 @@ import psutil
 from openpyxl import Workbook
 from sqlalchemy import select
 
-from bench.client import Answer, Browser
+from bench.client import Browser, Response
 from bench.data import installation
 from bench.report import mark
 from bench.serving import Server, serving
@@ -179,16 +179,16 @@ def exported(office: Browser, others: Others) -> Step:
     """Measure the export of the town's roster."""
     steps: dict[str, Step] = {}
     with others.during(steps, "roster"):
-        answer = office.post("/units/1/roster", reason="测速", way="workbook", with_phone="y")
-    if answer.status != 200:
-        raise RuntimeError(f"{answer.status}: {answer.text[:2000]}")
+        response = office.post("/units/1/roster", reason="测速", way="workbook", with_phone="y")
+    if response.status != 200:
+        raise RuntimeError(f"{response.status}: {response.text[:2000]}")
     return steps["roster"]
 
 
-def done(answer: Answer) -> Answer:
-    if answer.status != 303:
-        raise RuntimeError(f"{answer.status}: {answer.text[:2000]}")
-    return answer
+def done(response: Response) -> Response:
+    if response.status != 303:
+        raise RuntimeError(f"{response.status}: {response.text[:2000]}")
+    return response
 
 
 @contextmanager

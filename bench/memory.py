@@ -25,7 +25,7 @@ from sqlalchemy import select
 from werkzeug.datastructures import FileStorage
 from werkzeug.test import encode_multipart
 
-from bench.client import Answer, Browser
+from bench.client import Browser, Response
 from bench.data import installation
 from bench.engines import copied
 from bench.importing import import_roster, invented, workbook
@@ -110,10 +110,10 @@ def _step(server: Server, name: str) -> Iterator[None]:
     print(f"{name:32}{after:7.0f}{max([after, *samples]):7.0f}", flush=True)
 
 
-def _checked(answer: Answer) -> Answer:
-    if answer.status >= 400:
-        raise RuntimeError(f"status {answer.status}: {answer.text[:200]}")
-    return answer
+def _checked(response: Response) -> Response:
+    if response.status >= 400:
+        raise RuntimeError(f"status {response.status}: {response.text[:200]}")
+    return response
 
 
 def _open_daily_pages(server: Server) -> None:

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from bench.client import Answer, Browser, new_key
+from bench.client import Browser, Response, new_key
 from bench.yardsticks import BARE, CONSTANT
 
 TEXT = "建议每月主题党日的日子提前两周就能在手机上看到，老党员好安排时间。"
@@ -37,7 +37,7 @@ class Row:
     is_part: bool = False
     uses_up: str = ""
 
-    def ask(self, browser: Browser, known: Known) -> Answer:
+    def ask(self, browser: Browser, known: Known) -> Response:
         path, fields = self.asked(known)
         if fields is not None:
             return browser.post(path, **fields)

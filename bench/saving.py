@@ -1,4 +1,4 @@
-"""Fifty judges who save at once: how long each waits for an answer, and whether a mark is lost."""
+"""Fifty judges who save at once: how long each waits for a response, and whether a mark is lost."""
 
 from __future__ import annotations
 
@@ -80,10 +80,10 @@ def saving_at_once(
                 if is_paced:
                     time.sleep(chance.uniform(*PAUSE_SECONDS))
                 begun = time.monotonic()
-                answer = browsers[login].post(
+                response = browsers[login].post(
                     post.path, entry=str(number), reason="现场看到", drawn_from=str(number), token=post.token
                 )
-                if answer.status == 200:
+                if response.status == 200:
                     times[login].append(time.monotonic() - begun)
 
     threads = [threading.Thread(target=save, args=(login,)) for login in posts]

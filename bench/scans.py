@@ -11,7 +11,7 @@ from itertools import count
 from PIL import Image
 
 from bench import report
-from bench.client import Answer, Browser
+from bench.client import Browser, Response
 from bench.data import installation
 from bench.rounds import bring_in_judges, fill_crowd, open_places
 from bench.saving import Post, crowd
@@ -80,33 +80,33 @@ def _measure_splitting(server: Server, path: str) -> None:
         splitting = pool.submit(_timed_post, clerk, path)
         while wait([splitting], timeout=0.2).not_done:
             times.append(_mark_seconds(judge, *next(marks)))
-    answer, seconds = splitting.result()
-    if answer.status != 303:
-        raise RuntimeError(f"the scan was not split: {answer.status}")
+    response, seconds = splitting.result()
+    if response.status != 303:
+        raise RuntimeError(f"the scan was not split: {response.status}")
     _print_time(f"splitting {PAGES} pages", seconds, SPLIT_TARGET)
     _print_time(f"slowest of {len(times)} marks meanwhile", max(times), MARK_TARGET)
 
 
 def _measure_refusal(server: Server, path: str) -> None:
-    answer, seconds = _timed_post(Browser(server.port, "feng"), path)
-    if f"有 {TOO_MANY_PAGES} 页" not in answer.text:
-        raise RuntimeError(f"the scan was not refused for its length: {answer.status}")
+    response, seconds = _timed_post(Browser(server.port, "feng"), path)
+    if f"有 {TOO_MANY_PAGES} 页" not in response.text:
+        raise RuntimeError(f"the scan was not refused for its length: {response.status}")
     _print_time(f"refusing {TOO_MANY_PAGES} pages", seconds, REFUSAL_TARGET)
 
 
 def _mark_seconds(judge: Browser, post: Post, number: int) -> float:
     """Save an indicator's mark of this number, which differs from the last, and return how long that took."""
     fields = {"entry": str(1 + number % 2), "reason": "现场看到", "drawn_from": str(number), "token": post.token}
-    answer, seconds = _timed_post(judge, post.path, **fields)
-    if answer.status != 200:
-        raise RuntimeError(f"{post.path}: {answer.status}")
+    response, seconds = _timed_post(judge, post.path, **fields)
+    if response.status != 200:
+        raise RuntimeError(f"{post.path}: {response.status}")
     return seconds
 
 
-def _timed_post(browser: Browser, path: str, **fields: str) -> tuple[Answer, float]:
+def _timed_post(browser: Browser, path: str, **fields: str) -> tuple[Response, float]:
     start = time.monotonic()
-    answer = browser.post(path, **fields)
-    return answer, time.monotonic() - start
+    response = browser.post(path, **fields)
+    return response, time.monotonic() - start
 
 
 def _print_time(subject: str, seconds: float, target: int) -> None:

@@ -1,4 +1,4 @@
-"""`make run` in a new folder and once more: seconds until it answers, and the memory of all its processes.
+"""`make run` in a new folder and once more: seconds until it responds, and the memory of all its processes.
 
 `python -m bench.starting` measures this alone; XIQIAO_PROCESSES=2 measures it with two web processes.
 """
@@ -23,7 +23,7 @@ from urllib.parse import quote, urlencode
 import psutil
 
 from bench import report
-from bench.client import Answer, Browser
+from bench.client import Browser, Response
 from bench.importing import import_roster, workbook
 from bench.report import ASKED, Start
 from bench.rows import ROWS
@@ -49,7 +49,7 @@ def measured(folder: str) -> Start:
     environment = {name: value for name, value in os.environ.items() if name not in ("SIZE", "DEMO", "DATABASE_URL")}
     begun = time.monotonic()
     with launched({**environment, "XIQIAO_INSTANCE": folder, "PORT": str(port), "HOST": "127.0.0.1"}) as launcher:
-        while not answers(port):
+        while not responds(port):
             if launcher.poll() is not None:
                 raise RuntimeError("it did not start")
             time.sleep(0.1)
@@ -80,7 +80,7 @@ class _PinnedBrowser(Browser):
         self.server = server
         super().__init__(port, login, timeout=120)
 
-    def request(self, *arguments: Any, **options: Any) -> Answer:
+    def request(self, *arguments: Any, **options: Any) -> Response:
         for _ in range(1000):
             super().request("GET", "/healthz")
             own_address = self.connection.sock and self.connection.sock.getsockname()
@@ -111,9 +111,9 @@ def _open_every_kind(server: psutil.Process, port: int) -> None:
         browser = _PinnedBrowser(port, login, server)
         waiting = ["/"]
         while waiting:
-            answer = browser.get(waiting.pop(0))
-            is_page = answer.headers.get("content-type", "").startswith("text/html")
-            for link in re.findall(r'<a [^>]*href="(/[^"#]*)', answer.text if is_page else ""):
+            response = browser.get(waiting.pop(0))
+            is_page = response.headers.get("content-type", "").startswith("text/html")
+            for link in re.findall(r'<a [^>]*href="(/[^"#]*)', response.text if is_page else ""):
                 kind = login, re.sub(r"[^/]*\d[^/]*", "", link.partition("?")[0])
                 if kind not in kinds:
                     kinds.add(kind)
@@ -144,7 +144,7 @@ def launched(environment: dict[str, str]) -> Iterator[subprocess.Popen[bytes]]:
         launcher.wait(40)
 
 
-def answers(port: int) -> bool:
+def responds(port: int) -> bool:
     """Return whether the sign-in page comes, and not the page that waits for the demonstration."""
     connection = HTTPConnection("127.0.0.1", port, timeout=60)
     try:

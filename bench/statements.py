@@ -20,7 +20,7 @@ from bench.measuring import CONTROL
 from tests.meetings.ready import ready
 from tests.support.cast import unit
 from tests.support.engines import drop
-from tests.support.visitor import Answer, Visitor
+from tests.support.visitor import Response, Visitor
 from xiqiao import create_app
 from xiqiao.calendar.models import Kind
 from xiqiao.core.clock import today
@@ -44,8 +44,8 @@ def _plan_event(clerk: Visitor) -> None:
         new = f"/calendar/events/new?unit={unit('东一').id}"
         kind_id = db.session.scalar(select(Kind.id).filter_by(name="党课"))
     plan = {"day": today() + timedelta(days=20), "starts": "19:30", "ends": "20:30", "place_words": "祠堂"}
-    answer = _save("a new event", clerk, new, kinds=kind_id, wants_reply="y", **plan)
-    path = answer.location.removesuffix("/text")
+    response = _save("a new event", clerk, new, kinds=kind_id, wants_reply="y", **plan)
+    path = response.location.removesuffix("/text")
     _save("a changed event", clerk, f"{path}/edit", title="春季党课")
     _save("a published event", clerk, f"{path}/publication", clerk.open(path))
     _save("a moved event", clerk, f"{path}/move", starts="19:00", reason="下雨")
@@ -62,7 +62,7 @@ def _keep_record(clerk: Visitor) -> None:
     _save("a reopened record", clerk, f"{path}/reopening", reason="错字")
 
 
-def _save(name: str, clerk: Visitor, action: str, page: Answer | None = None, **values: Any) -> Answer:
+def _save(name: str, clerk: Visitor, action: str, page: Response | None = None, **values: Any) -> Response:
     """Submit the form with this action, and print its statements. Without `page`, the form is opened first."""
     page = page or clerk.open(action)
     sent: Counter[tuple[str, str]] = Counter()
@@ -73,11 +73,11 @@ def _save(name: str, clerk: Visitor, action: str, page: Answer | None = None, **
 
     event.listen(Engine, "before_cursor_execute", note)
     try:
-        answer = clerk.submit(page, action, status=303, **values)
+        response = clerk.submit(page, action, status=303, **values)
     finally:
         event.remove(Engine, "before_cursor_execute", note)
     print(f"{name:28}{sent.total():5}{max(sent.values()):15}", flush=True)
-    return answer
+    return response
 
 
 if __name__ == "__main__":

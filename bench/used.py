@@ -62,12 +62,12 @@ def open_every_kind(server: Server, app: Intranet, logins: Sequence[str]) -> lis
 
 def _response(browser: Browser, path: str, **_options: object) -> SimpleNamespace:
     """Open a page, and return as much of a test response as `crawl` reads. The test client's options do not apply."""
-    answer = browser.get(iri_to_uri(path))
-    if answer.status >= 500:
-        raise RuntimeError(f"{path}: {answer.status}")
-    mimetype = answer.headers.get("content-type", "").partition(";")[0]
-    text = answer.text if mimetype == "text/html" else ""
-    return SimpleNamespace(mimetype=mimetype, text=text, location=answer.headers.get("location"))
+    response = browser.get(iri_to_uri(path))
+    if response.status >= 500:
+        raise RuntimeError(f"{path}: {response.status}")
+    mimetype = response.headers.get("content-type", "").partition(";")[0]
+    text = response.text if mimetype == "text/html" else ""
+    return SimpleNamespace(mimetype=mimetype, text=text, location=response.headers.get("location"))
 
 
 def _measure_in_turns(servers: Sequence[Server], login: str, path: str) -> list[float]:

@@ -54,9 +54,9 @@
     if (!fields.length) return null;
     const where = places.describe(form);
     const hidden = Array.from(form.querySelectorAll('[name=form_key], [type=hidden][name$=version]'), ({ name, value }) => [name, value]);
-    const isAnswered = Boolean(sender.where) && sender.where.ids[0] === where.ids[0] && where.ids[0] !== 'main';
+    const hasResponse = Boolean(sender.where) && sender.where.ids[0] === where.ids[0] && where.ids[0] !== 'main';
     const isSent = (isSender || form === sender.redirected) && edited.has(form) && !form.matches('[data-behaviour~="saves-itself"]');
-    return { where, fields, isAnswered, isSent, hidden: isSender ? [] : hidden };
+    return { where, fields, hasResponse, isSent, hidden: isSender ? [] : hidden };
   };
 
   const allChanges = (sender) => Array.from(document.querySelectorAll('#main form[method=post]'))
@@ -70,7 +70,7 @@
 
   /* If the stored value of a changed field is another by now, the form keeps its old version. The server then reports
      the conflict, instead of overwriting a value that the user has never seen. */
-  const restore = (form, { fields, hidden, isAnswered }) => {
+  const restore = (form, { fields, hidden, hasResponse }) => {
     const fresh = new Map(keyed(form));
     let hasConflict = false;
     fields.filter(({ key }) => fresh.has(key)).forEach(({ key, value, before, hasFocus, caret }) => {
@@ -80,7 +80,7 @@
         field[isTick(field) ? 'checked' : 'value'] = value;
         edited.add(form);
       }
-      if (hasFocus || !isAnswered) unfold(field);
+      if (hasFocus || !hasResponse) unfold(field);
       if (!hasFocus) return;
       focused = field;
       field.focus({ preventScroll: true });

@@ -50,7 +50,7 @@ def sign_in(person, login="feng", password=PASSWORD, **more):
 
 
 def activate(person, code, password=FRESH):
-    answer = person.fill_in("/activate", status=None, code=code)
-    if answer.status != 303:
-        return answer
+    response = person.fill_in("/activate", status=None, code=code)
+    if response.status != 303:
+        return response
     return person.fill_in("/activate/password", status=None, password=password, repeated=password)

@@ -89,10 +89,10 @@ def pages_behind(visitor, read_by_any):
     routes, waiting, pages = visitor.app.url_map.bind("localhost"), deque(["/"]), []
     while waiting:
         path = waiting.popleft()
-        answer = visitor.client.get(path)
-        if answer.mimetype != "text/html" or answer.status_code != 200:
+        response = visitor.client.get(path)
+        if response.mimetype != "text/html" or response.status_code != 200:
             continue
-        html = answer.get_data(as_text=True)
+        html = response.get_data(as_text=True)
         pages.append(f"## {RANDOM.sub('…', path)}\n{text_of(html)}")
         known = {"home.dashboard", *EXCLUDED} if path == "/" else read_by_any
         for link in map(unescape, re.findall(r'<a [^>]*href="(/[^"#]*)', html)):

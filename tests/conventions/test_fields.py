@@ -112,8 +112,8 @@ def test_form_reports_all_missing_fields_at_once(visitor):
     silent = []
     for login, path, typed, sentences in INCOMPLETE:
         person = visitor(login)
-        answer = person.fill_in(path, status=422, **typed)
-        said = "".join(answer.document.texts.get("a", []))
+        response = person.fill_in(path, status=422, **typed)
+        said = "".join(response.document.texts.get("a", []))
         silent += [f"{path}: {sentence}" for sentence in sentences if f"：{sentence}" not in said]
     assert not silent, "\n".join(silent)
 

@@ -50,8 +50,8 @@ def test_every_workbook_is_legible_on_a4(visitor, in_db):
         urls = [f"/imports/{kind}/{page}" for kind in importers() for page in ("template", "list")]
     urls += [filled(rule, values) for method, rule, _, values in rows() if rule.endswith(".xlsx")]
     office = visitor("lin").client
-    answers = {url: office.get(url) for url in urls}
-    books = {url: answer.data for url, answer in answers.items() if answer.status_code == 200}
+    responses = {url: office.get(url) for url in urls}
+    books = {url: response.data for url, response in responses.items() if response.status_code == 200}
     assert len(books) > 30
     for columns in (18, 28, 44):  # score tables are as wide as the office makes them
         heads = ["站点", *["党群服务阵地建设规范"] * columns]

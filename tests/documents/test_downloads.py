@@ -57,9 +57,9 @@ def test_list_download_needs_import_permission_and_is_logged(visitor, in_db):
     office = visitor("lin")
 
     def download(url):
-        answer = office.client.get(f"/imports/{url}")
-        rows = load_workbook(io.BytesIO(answer.data)).active.values
-        return unquote(answer.headers["Content-Disposition"].split("''")[1]), sum(map(any, rows)) - 1
+        response = office.client.get(f"/imports/{url}")
+        rows = load_workbook(io.BytesIO(response.data)).active.values
+        return unquote(response.headers["Content-Disposition"].split("''")[1]), sum(map(any, rows)) - 1
 
     likely = today().year - 1
     assert download("star_history/list") == (f"往年星级 {likely}.xlsx", 0)

@@ -94,8 +94,8 @@ def test_brand_or_phone_of_a_founded_unit_blocks_the_roll_back(lin, in_db):
 def moved(office, in_db):
     """Move 东一 to a village with party days for all its branches, and return the URL of the undo."""
     key, village_id = in_db(lambda: (unit("东一").id, unit("樵西村").id))
-    answer = office.fill_in(f"/units/{key}/move", parent_id=village_id, since=today(), basis="一号文")
-    return undo_link(office.open(answer.location))
+    response = office.fill_in(f"/units/{key}/move", parent_id=village_id, since=today(), basis="一号文")
+    return undo_link(office.open(response.location))
 
 
 def merged(office, in_db):

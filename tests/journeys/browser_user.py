@@ -1,6 +1,6 @@
 """A person at a real browser: what goes wrong behind the page fails the story.
 
-A page error, a console error, a violation of the content policy, an answer of 500 or more, or a request to another
+A page error, a console error, a violation of the content policy, a response of 500 or more, or a request to another
 host ends the story. At each step the page must not scroll sideways, and axe-core examines it.
 
 With `PHOTOGRAPHS=1` each step is photographed (tests/screenshots); the last pages of a story that fails always are.
@@ -39,22 +39,22 @@ REFUSAL = re.compile(
 )
 #: Messages on the console about a missing network.
 NO_NETWORK = re.compile(r"ERR_INTERNET_DISCONNECTED|htmx:(sendError|afterRequest)")
-#: 400 kbit/s down and 150 up, in octets a second; 0.6 s for each answer.
+#: 400 kbit/s down and 150 up, in octets a second; 0.6 s for each response.
 SLOW_LINE = {"offline": False, "downloadThroughput": 50_000, "uploadThroughput": 18_750, "latency": 600}
 #: Leave out the paths of elements and the fetching of styles: both take as long as the rules.
 AXE_OPTIONS = {"resultTypes": ["violations"], "selectors": False, "preload": False}
 #: Checking colours takes several times as long as all other rules.
 NO_COLOURS = {"rules": {"color-contrast": {"enabled": False}}}
-#: Replace the page by another one, with its own styles and scripts, and return the status of the answer.
+#: Replace the page by another one, with its own styles and scripts, and return the status of the response.
 RENDER = """async path => {
-  const answer = await fetch(path), page = await answer.text();
+  const response = await fetch(path), page = await response.text();
   history.replaceState(null, '', answer.url);
   document.open();
   const isThere = new Promise(loaded => addEventListener('load', loaded));
   document.write(page);
   document.close();
   await isThere;
-  return answer.status;
+  return response.status;
 }"""
 PATIENCE_MS = 1000 * PATIENCE
 
@@ -80,7 +80,7 @@ class BrowserUser:
     def _watch(self, page: Page) -> None:
         page.on("pageerror", lambda error: self.errors.append(f"page error: {error}"))
         page.on("console", self._hear)
-        page.on("response", self._answered)
+        page.on("response", self._note_response)
         page.on("request", self._asked)
 
     def _hear(self, message: ConsoleMessage) -> None:
@@ -91,7 +91,7 @@ class BrowserUser:
         ):
             self.errors.append(f"console: {message.text}")
 
-    def _answered(self, response: Response) -> None:
+    def _note_response(self, response: Response) -> None:
         if response.status >= 500:
             self.errors.append(f"{response.status} from {response.url}")
 
@@ -147,7 +147,7 @@ class BrowserUser:
     def render(self, path: str) -> BrowserUser:
         """Show a page that is only looked at: it takes two thirds of the time of `open`."""
         status = self.page.evaluate(RENDER, path)
-        assert status == 200, f"{path} answers {status}"
+        assert status == 200, f"{path} returns {status}"
         return self
 
     def heading(self, name: str) -> Locator:

@@ -1,4 +1,4 @@
-"""Pages with controls that save in place, and ways to press them faster than the server answers."""
+"""Pages with controls that save in place, and ways to press them faster than the server responds."""
 
 from collections import Counter
 from dataclasses import replace

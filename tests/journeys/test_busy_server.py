@@ -10,8 +10,8 @@ def test_mark_is_resent_automatically_after_a_503_response(walker, house):
     gu.forgiven = ("503",)
     line(gu, "已保存")
     gu.page.route("**/marks/*", lambda route: route.fulfill(status=503, body="系统正忙"), times=1)
-    with gu.page.expect_response(lambda answer: "/marks/" in answer.url and answer.ok):
-        with gu.page.expect_response(lambda answer: answer.status == 503):
+    with gu.page.expect_response(lambda response: "/marks/" in response.url and response.ok):
+        with gu.page.expect_response(lambda response: response.status == 503):
             tap(gu, "站点标识", "不扣")
         assert marks_of(house.app) == {}
     line(gu, "已保存")

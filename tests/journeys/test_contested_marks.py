@@ -18,7 +18,7 @@ from xiqiao.core.db import db
 
 class TestTwoMarksOfOneIndicator:
     def test_quick_successive_taps_by_one_judge_cause_no_conflict(self, gu, house):
-        """The second tap comes after the mark was stored and before the page has the answer."""
+        """The second tap comes after the mark was stored and before the page has the response."""
         gu.page.evaluate("""() => {
             const marks = window.xiqiao.marks, settle = marks.settle;
             const again = [...document.querySelectorAll('fieldset.score-card')]
@@ -46,9 +46,11 @@ class TestTwoMarksOfOneIndicator:
         line(gu, "已保存")
         names = ("x-csrftoken", "x-drawn-for", "content-type", "hx-request")
         said = {"method": "POST", "body": late.post_data, "headers": {each: late.headers[each] for each in names}}
-        answer = gu.page.evaluate("([url, said]) => fetch(url, said).then(answer => answer.status)", [late.url, said])
+        response = gu.page.evaluate(
+            "([url, said]) => fetch(url, said).then(response => response.status)", [late.url, said]
+        )
         calm(gu)
-        assert answer == 409
+        assert response == 409
         assert marks_of(house.app) == {"公开栏": "2", "无障碍与适老": "B"}
 
     def test_offline_mark_needs_confirmation_before_overwriting_a_newer_mark(self, gu, walker, house):

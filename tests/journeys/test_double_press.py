@@ -186,7 +186,7 @@ def test_each_press_on_a_link_that_is_rendered_anew_counts(at):
 
 
 @only_finger
-def test_tap_just_after_a_slow_answer_does_not_answer_the_next_question(at, house):
+def test_tap_just_after_a_slow_response_does_not_answer_the_next_question(at, house):
     feng = at(places.questions)
     feng.spot = feng.aim("#ask-place .offer")
     with house.silent():

@@ -1,4 +1,4 @@
-"""Sheets and drafts on a phone whose store or server answers late. The tests hold the answer back and move the clock."""
+"""Sheets and drafts on a phone whose store or server responds late. The tests delay it and move the clock."""
 
 from datetime import timedelta
 from pathlib import Path

@@ -361,8 +361,8 @@ def test_note_about_a_lost_response_stays_until_the_question_is_answered_again(w
     expect(note).to_have_count(0)
 
     sent = late[0]  # it arrives after all
-    answer = feng.page.request.fetch(sent.url, method="POST", headers=sent.headers, data=sent.post_data_buffer)
-    assert (answer.status, house.ask(select(Meeting.chair_name))) == (409, ["何炳坤"])
+    response = feng.page.request.fetch(sent.url, method="POST", headers=sent.headers, data=sent.post_data_buffer)
+    assert (response.status, house.ask(select(Meeting.chair_name))) == (409, ["何炳坤"])
 
 
 def test_repeated_autosave_does_not_reload_the_page_before_a_waiting_answer(walker, house):

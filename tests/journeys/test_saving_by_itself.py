@@ -29,8 +29,8 @@ def item(house, record):
 
 
 def test_autosave_shows_success_only_after_the_server_confirms_it(walker, record, item):
-    """Without a network; the answer is lost after the server did its work, or the attempt on its way; then a proxy and the
-    gate of a foreign network speak instead. It is saved without another key."""
+    """Without a network; the response is lost after the server did its work, or the attempt on its way; then a proxy
+    and the gate of a foreign network speak instead. It is saved without another key."""
     feng = walker("feng").open(f"/meetings/{record}/minutes")
     feng.forgiven = ("ERR_", "htmx:", "502")
     line, text, late = feng.page.locator("#items [data-state]"), feng.field("内容"), []
@@ -71,8 +71,8 @@ def test_autosave_shows_success_only_after_the_server_confirms_it(walker, record
     expect(feng.page).to_have_title("十一月党员大会 - 西樵党建内网")
 
     sent = late[0]  # it arrives after all
-    answer = feng.page.request.fetch(sent.url, method="POST", headers=sent.headers, data=sent.post_data_buffer)
-    assert (answer.status, item().text) == (409, "学习文件，讨论")
+    response = feng.page.request.fetch(sent.url, method="POST", headers=sent.headers, data=sent.post_data_buffer)
+    assert (response.status, item().text) == (409, "学习文件，讨论")
 
     feng.page.route("**/absences", lambda route: route.abort(), times=1)
     feng.press("0 人")
@@ -116,8 +116,8 @@ def test_autosave_and_sign_in_dialog_wait_for_ime_composition_to_end(walker, hou
 
 def test_partly_loaded_page_shows_a_warning_and_does_not_autosave(walker, record, item):
     def cut(route):
-        answer = route.fetch()
-        route.fulfill(response=answer, body=answer.text().partition("<summary>填写发言")[0])
+        response = route.fetch()
+        route.fulfill(response=response, body=response.text().partition("<summary>填写发言")[0])
 
     feng = walker("feng")
     feng.page.route("**/minutes", cut)

@@ -112,10 +112,10 @@ class TestWithoutANetwork:
         assert marks_of(house.app) == {"无障碍与适老": "B"}
 
     def test_lost_response_creates_no_duplicate_mark_or_sheet(self, gu, house):
-        stored, is_cut_off, answer = [], Event(), house.server.app
+        stored, is_cut_off, respond = [], Event(), house.server.app
 
         def break_off(environ, start_response):
-            said = answer(environ, start_response)
+            said = respond(environ, start_response)
             if "/marks/" in environ["PATH_INFO"]:
                 stored.append(marks_of(house.app))
                 is_cut_off.set()
@@ -130,7 +130,7 @@ class TestWithoutANetwork:
         assert stored[0] == {"无障碍与适老": "B"}, "the phone has not heard of it"
         tap(gu, "公开栏", "−1")
         line(gu, "待上传 2")
-        house.server.app = answer
+        house.server.app = respond
         gu.page.evaluate("window.dispatchEvent(new Event('online'))")  # it may have tried by itself already
         line(gu, "已保存")
         calm(gu)

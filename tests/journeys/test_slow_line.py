@@ -33,7 +33,7 @@ def test_uploads_resume_after_a_network_failure(walker, house):
 
 
 def test_resubmitting_a_form_after_a_lost_response_saves_only_once(walker, house):
-    """The login page of a foreign network answers, then a proxy; then the answer is lost after the server did its work."""
+    """The login page of a foreign network responds, then a proxy; then the response is lost after the work is done."""
     with house.app.app_context():
         key = task_given("东一").id
     feng = walker("feng").open(f"/tasks/{key}")

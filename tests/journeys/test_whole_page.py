@@ -54,7 +54,7 @@ def test_text_typed_just_before_printing_or_submitting_is_saved(feng, stored):
 
 
 def test_meeting_record_is_not_submitted_while_its_text_is_unsaved(feng, stored):
-    """After it was saved, or if the answer is lost, the page asks to press again."""
+    """After it was saved, or if the response is lost, the page asks to press again."""
     feng.forgiven = ("ERR_FAILED", "htmx:")
     feng.page.route("**/items/*", lambda route: route.abort(), times=2)
     last_text(feng).fill(SENTENCE)

@@ -158,10 +158,10 @@ def test_server_and_worker_refuse_an_unknown_schema_revision(app, monkeypatch):
     with app.app_context():
         db.session.execute(text("UPDATE alembic_version SET version_num = '9999'"))
         db.session.commit()
-    answer = app.test_client().post("/sign-in", data={"login": "長" * 50})
-    assert answer.status_code == 503
-    assert "比程序新" in answer.get_data(as_text=True)
-    assert "長" * 50 in answer.get_data(as_text=True), "what was typed is lost"
+    response = app.test_client().post("/sign-in", data={"login": "長" * 50})
+    assert response.status_code == 503
+    assert "比程序新" in response.get_data(as_text=True)
+    assert "長" * 50 in response.get_data(as_text=True), "what was typed is lost"
     monkeypatch.setattr(worker, "work", lambda *_: None)
     with pytest.raises(SystemExit, match="比程序新"):
         run_worker(app)

@@ -77,9 +77,9 @@ def test_stalled_and_slow_uploads_do_not_block_other_requests(port):
         for _ in range(10):
             photograph.sendall(b"x" * 10_000)
             assert status_of(port, "/") == 200  # behind the stalled uploads it would time out
-        answer = http.client.HTTPResponse(photograph)
-        answer.begin()
-        assert answer.read() == b"100000 None"
+        response = http.client.HTTPResponse(photograph)
+        response.begin()
+        assert response.read() == b"100000 None"
 
 
 def test_connection_limit_closes_idle_connections_but_not_active_uploads(tmp_path, monkeypatch):
@@ -94,9 +94,9 @@ def test_connection_limit_closes_idle_connections_but_not_active_uploads(tmp_pat
             assert browser.getresponse().read() == b"0 None"
             lines.enter_context(socket.create_connection(("127.0.0.1", int(port))))  # opened ahead, never used
         form.sendall(b"b")
-        answer = http.client.HTTPResponse(form)
-        answer.begin()
-        assert answer.read() == b"2 None"
+        response = http.client.HTTPResponse(form)
+        response.begin()
+        assert response.read() == b"2 None"
 
 
 def test_connection_limit_stays_within_the_limits_on_file_descriptors():
@@ -133,7 +133,7 @@ def test_x_forwarded_for_header_reaches_the_application(port):
     connection.close()
 
 
-def test_running_request_is_answered_during_shutdown(tmp_path, monkeypatch):
+def test_running_request_gets_its_response_during_shutdown(tmp_path, monkeypatch):
     monkeypatch.setenv("HELD_IN", str(tmp_path))
     with served(tmp_path) as (port, started):
         connection = http.client.HTTPConnection("127.0.0.1", int(port), timeout=PATIENCE)

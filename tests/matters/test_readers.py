@@ -109,9 +109,9 @@ def urls(matters, village):
             yield from (filled(path, each) for each in several)
 
 
-def words_of(answer):
+def words_of(response):
     """Also of a workbook or a Word file; without what the page repeats of the question."""
-    data = answer.get_data()
+    data = response.get_data()
     if data[:2] == b"PK":
         book = zipfile.ZipFile(io.BytesIO(data))
         return "".join(book.read(name).decode("utf-8", "ignore") for name in book.namelist())
@@ -123,9 +123,9 @@ def leaks(visitor, pages, logins):
     for login in logins:
         person = visitor(login)
         for page in pages:
-            answer = person.client.get(page)
-            assert answer.status_code < 500, (login, page)
-            text = words_of(answer)
+            response = person.client.get(page)
+            assert response.status_code < 500, (login, page)
+            text = words_of(response)
             found |= {(login, word, page) for word, readers in SECRETS.items() if word in text and login not in readers}
     return found
 

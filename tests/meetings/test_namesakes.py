@@ -120,8 +120,8 @@ def test_page_says_which_namesake_got_a_task(visitor):
     assert "另有同名" not in feng.press("交办", "tasks", text="量路", owner_name="陈伟").page
     feng.press("交办", "tasks", text="政审", owner_name="陈志华")
     assert f"任务交给了{VILLAGER}" in feng.open(feng.path).page
-    answer = feng.visitor.fill_in("/tasks/1/owner", owner_name="陈志华", reason="调动")
-    assert f"任务交给了{VILLAGER}" in feng.open(answer.location).page
+    response = feng.visitor.fill_in("/tasks/1/owner", owner_name="陈志华", reason="调动")
+    assert f"任务交给了{VILLAGER}" in feng.open(response.location).page
 
 
 @pytest.mark.parametrize(

@@ -69,8 +69,8 @@ def test_departure_of_a_clerk_who_takes_part_leads_to_her_handover(visitor, in_d
         take_part("冯月好")
         page, account_id = f"/members/{member('冯月好').id}", account("feng").id
     wen = visitor("wen")
-    answer = wen.fill_in(f"{page}/transfer", to_id="0", since=str(today()), destination="外市", basis="介绍信")
-    assert answer.location == f"/accounts/{account_id}/handover"
+    response = wen.fill_in(f"{page}/transfer", to_id="0", since=str(today()), destination="外市", basis="介绍信")
+    assert response.location == f"/accounts/{account_id}/handover"
     assert "不在本镇" in wen.open(f"{page}/transfer")  # also takes the message, which offers an undo of its own
     assert "撤回转接" in wen.open(page)
 

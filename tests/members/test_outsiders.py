@@ -35,9 +35,9 @@ def test_outsider_who_stopped_is_nowhere_said_to_have_left_the_town(visitor, in_
         visitor("axi").open("/accounts?words=雷永康"),
         visitor("axi").open(f"/accounts/{account_id}"),
     ]
-    for answer in pages:
-        words = answer.words.replace("已转出本镇 停止党籍", "")  # choices of the filter
-        assert ("不再参加" in words, "已转出本镇" in words, "未转正" in words) == (True, False, False), answer
+    for response in pages:
+        words = response.words.replace("已转出本镇 停止党籍", "")  # choices of the filter
+        assert ("不再参加" in words, "已转出本镇" in words, "未转正" in words) == (True, False, False), response
 
 
 def test_filter_and_search_tell_an_outsider_from_a_leaver_and_a_mistake(app, visitor, in_db):

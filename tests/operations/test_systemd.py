@@ -56,7 +56,7 @@ def calls(bundle, tmp_path, monkeypatch):
     monkeypatch.setattr(systemd, "subprocess", SimpleNamespace(run=run))
     monkeypatch.setattr(systemd, "os", SimpleNamespace(name="posix", environ=os.environ, geteuid=lambda: 0))
     monkeypatch.setattr(systemd, "why_not_listen", lambda host, port: None)
-    monkeypatch.setattr(systemd, "_is_answering", lambda port, path: not commands.append(f"GET {port}{path}"))
+    monkeypatch.setattr(systemd, "_is_responding", lambda port, path: not commands.append(f"GET {port}{path}"))
     return commands
 
 
@@ -141,9 +141,9 @@ def test_service_behind_https_listens_on_all_interfaces_only_with_a_gateway(inst
         assert f"HOST={host}\n" in (tmp_path / "unit").read_text()
 
 
-def test_install_fails_if_the_public_server_does_not_answer(install_with, monkeypatch):
+def test_install_fails_if_the_public_server_does_not_respond(install_with, monkeypatch):
     monkeypatch.setattr(systemd, "START_SECONDS", 0)
-    monkeypatch.setattr(systemd, "_is_answering", lambda port, path: port == 5000)
+    monkeypatch.setattr(systemd, "_is_responding", lambda port, path: port == 5000)
     with pytest.raises(systemd.NotStarted, match="对外服务没有应答"):
         install_with(PUBLIC_URL)
 

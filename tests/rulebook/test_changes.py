@@ -80,9 +80,9 @@ def test_invalid_rule_change_returns_422_and_keeps_the_input(visitor):
         ({"valid_from": "哪天"}, "日期"),
         ({"valid_from": "1999-12-31"}, "不能早于 2000 年"),
     ]:
-        answer = admin.submit(page, f"{PATH}/preview", **{**VALUES, **change}, status=422)
-        assert sentence in answer, change
-        fields = answer.form(f"{PATH}/preview")["fields"]
+        response = admin.submit(page, f"{PATH}/preview", **{**VALUES, **change}, status=422)
+        assert sentence in response, change
+        fields = response.form(f"{PATH}/preview")["fields"]
         assert fields["value"] == change.get("value", VALUES["value"]), change
 
 
@@ -90,10 +90,10 @@ def test_stale_rule_change_shows_the_current_and_the_submitted_value(visitor, in
     admin = visitor("axi")
     preview = admin.fill_in(f"{PATH}/change", f"{PATH}/preview", status=200, **VALUES)
     in_db(lambda: set_rule(IDLE_MINUTES, 60))
-    answer = admin.submit(preview, f"{PATH}/change", status=409)
-    assert "60 分钟" in answer
-    assert answer.form(f"{PATH}/preview")["fields"]["value"] == "45"
-    admin.submit(admin.submit(answer, f"{PATH}/preview"), f"{PATH}/change", status=303)
+    response = admin.submit(preview, f"{PATH}/change", status=409)
+    assert "60 分钟" in response
+    assert response.form(f"{PATH}/preview")["fields"]["value"] == "45"
+    admin.submit(admin.submit(response, f"{PATH}/preview"), f"{PATH}/change", status=303)
 
 
 def test_url_of_a_removed_rule_redirects_to_the_list(visitor):

@@ -18,7 +18,7 @@ class Writer:
     def __init__(self, login):
         self.login = login
         self.browser = Browser(0, timeout=PATIENCE)
-        self.answers = 0
+        self.responses = 0
 
     def arrive(self, port):
         self.browser.move(port)
@@ -33,16 +33,16 @@ class Writer:
 
 
 def kill_while_writing(settings, writers, processes=0):
-    """Start the server, let everybody write, and kill it at a random moment after the first answer."""
+    """Start the server, let everybody write, and kill it at a random moment after the first response."""
     server = Server(settings, processes=processes)
     threads = [threading.Thread(target=writer.write_until_killed) for writer in writers]
-    former_answers = sum(writer.answers for writer in writers)
+    former_responses = sum(writer.responses for writer in writers)
     try:
         for writer in writers:
             writer.arrive(server.port)
         for thread in threads:
             thread.start()
-        until(lambda: sum(writer.answers for writer in writers) > former_answers)
+        until(lambda: sum(writer.responses for writer in writers) > former_responses)
         time.sleep(random.uniform(0, 1.5))
     finally:
         server.kill()

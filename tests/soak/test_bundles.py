@@ -152,8 +152,8 @@ def relay_to(port):
     return proxy
 
 
-def text_of(answer):
-    document = Document(io.BytesIO(answer.response.data))
+def text_of(response):
+    document = Document(io.BytesIO(response.response.data))
     return "".join(document.element.body.itertext())
 
 

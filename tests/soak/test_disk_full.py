@@ -44,12 +44,12 @@ def test_form_keeps_its_text_on_a_full_disk_and_saves_once_there_is_space(app, v
     with limited_pages(app, amount(10, 2000)):
         while True:
             form = person.open("/suggestions/new")
-            answer = person.submit(form, "/suggestions/new", text=TEXT)
-            if answer.status != 303:
+            response = person.submit(form, "/suggestions/new", text=TEXT)
+            if response.status != 303:
                 break
             saved += 1
-        assert answer.status == 507
-        assert TEXT in answer
+        assert response.status == 507
+        assert TEXT in response
         assert "磁盘空间不足" in person.submit(form, "/suggestions/new", htmx=True, status=507, text=TEXT)
         person.open("/suggestions")
         with app.app_context():

@@ -1,4 +1,4 @@
-"""Whatever comes in as a workbook: no page answers 500, the register stays as it is, no refusal takes long."""
+"""Whatever comes in as a workbook: no page returns 500, the register stays as it is, no refusal takes long."""
 
 from __future__ import annotations
 
@@ -47,8 +47,8 @@ class Sender:
         file = FileStorage(io.BytesIO(content), filename=name or None)
         boundary, body = encode_multipart({**fields, "file": file})
         form = f"multipart/form-data; boundary={boundary}"
-        with client.post(f"/imports/{kind}/new", data=body, content_type=form) as answer:
-            status, location = answer.status_code, answer.headers.get("Location", "")
+        with client.post(f"/imports/{kind}/new", data=body, content_type=form) as response:
+            status, location = response.status_code, response.headers.get("Location", "")
         if status != 303:
             self.judge(what, status, cpu() - begun)
             return
@@ -74,7 +74,7 @@ class Sender:
 @pytest.mark.usefixtures("programs_started")
 def test_malformed_workbooks_cause_no_server_error_and_change_no_data(app, visitor, seed, amount):
     chance = random.Random(seed)
-    app.testing = False  # an error answers 500, as it would in the office
+    app.testing = False  # an error returns 500, as it would in the office
     sender = Sender(app, visitor)
     with app.app_context():
         before = register()

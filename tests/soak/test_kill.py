@@ -1,4 +1,4 @@
-"""kill -9 in the middle of writes: what was answered is there, once and whole; the chain holds; it starts again."""
+"""kill -9 in the middle of writes: what was confirmed is there, once and whole; the chain holds; it starts again."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from xiqiao.home.suggestions.models import Suggestion
 
 
 class Suggester(Writer):
-    """Writer of suggestions. One that was sent and never answered may be stored or not, but only whole."""
+    """Writer of suggestions. One that was sent and got no response may be stored or not, but only whole."""
 
     def __init__(self, login):
         super().__init__(login)
@@ -29,7 +29,7 @@ class Suggester(Writer):
         text = f"{key}：" + "请把会议通知提前两天发。" * random.randint(1, 300)
         self.statuses[text] = None
         self.statuses[text] = self.browser.suggest(key, text).status
-        self.answers += 1
+        self.responses += 1
 
 
 def test_acknowledged_writes_survive_a_killed_server(in_db, settings, amount):
@@ -40,10 +40,10 @@ def test_acknowledged_writes_survive_a_killed_server(in_db, settings, amount):
         kill_while_writing(settings, writers)
     statuses = {text: status for writer in writers for text, status in writer.statuses.items()}
     accepted = [text for text, status in statuses.items() if status == 303]
-    unanswered = {text for text, status in statuses.items() if status is None}
+    unconfirmed = {text for text, status in statuses.items() if status is None}
     assert len(accepted) > amount(0, 5000)
     with in_db:
-        stored = [text for text in db.session.scalars(texts) if text not in former_texts | unanswered]
+        stored = [text for text in db.session.scalars(texts) if text not in former_texts | unconfirmed]
         assert sorted(stored) == sorted(accepted)
         logged_ids = [entry.ref_id for entry in log_entries("suggestion.made")]
         assert sorted(logged_ids) == sorted(db.session.scalars(select(Suggestion.id)))
@@ -59,12 +59,14 @@ class Scorer(Writer):
         self.confirmed_reasons = []
 
     def write(self):
-        reason = f"{self.login} {self.post.path} 第 {self.answers} 次查看"
-        version = str(self.answers + 1)
-        answer = self.browser.post(self.post.path, entry="1", reason=reason, drawn_from=version, token=self.post.token)
-        assert answer.status == 200
+        reason = f"{self.login} {self.post.path} 第 {self.responses} 次查看"
+        version = str(self.responses + 1)
+        response = self.browser.post(
+            self.post.path, entry="1", reason=reason, drawn_from=version, token=self.post.token
+        )
+        assert response.status == 200
         self.confirmed_reasons.append(reason)
-        self.answers += 1
+        self.responses += 1
 
 
 def test_confirmed_marks_survive_a_kill_of_the_single_process(in_db, settings, amount):

@@ -59,15 +59,15 @@ class Office:
         return found
 
 
-def answered(key: int) -> Path:
+def responded(key: int) -> Path:
     """A file that is there when somebody may have been told that all is written."""
-    return folder() / f"{key}.answered"
+    return folder() / f"{key}.responded"
 
 
 def write(key: int) -> None:
     confirm(db.session.get_one(Batch, key), by=account("lin"), at=now())
     db.session.commit()
-    answered(key).touch()
+    responded(key).touch()
 
 
 def life_of(chance: random.Random, taken: set[tuple[str, str]]) -> dict[str, object]:
@@ -101,7 +101,7 @@ def kill_while_confirming(office: Office, key: int, seconds: float) -> None:
     server.join(random.uniform(0, 1.4 * seconds))
     server.kill()
     server.join()
-    if answered(key).exists() or office.written(key) != (0, 0, BatchState.READY):
+    if responded(key).exists() or office.written(key) != (0, 0, BatchState.READY):
         assert office.written(key) == (office.rows, office.rows * 3, BatchState.CONFIRMED)
 
 
@@ -122,7 +122,7 @@ def undisturbed(office: Office) -> float:
     begun = time.monotonic()
     forked(partial(write, key)).join()
     seconds = time.monotonic() - begun
-    assert answered(key).exists()
+    assert responded(key).exists()
     assert office.written(key) == (office.rows, office.rows * 3, BatchState.CONFIRMED)
     clear(key)
     return seconds
@@ -137,5 +137,5 @@ def clear(key: int) -> None:
     db.session.execute(delete(StagedRow).where(StagedRow.batch_id == key))
     db.session.execute(delete(Batch).where(Batch.id == key))
     db.session.commit()
-    answered(key).unlink(missing_ok=True)
+    responded(key).unlink(missing_ok=True)
     assert not list(folder().glob("*.xlsx"))

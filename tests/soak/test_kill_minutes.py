@@ -1,4 +1,4 @@
-"""kill -9 while minutes save themselves: what was answered 已保存 is there, whole; of what was not, all or nothing."""
+"""kill -9 while minutes save themselves: what got 已保存 is there, whole; of what was not, all or nothing."""
 
 from __future__ import annotations
 
@@ -47,16 +47,16 @@ class Recorder(Writer):
             f"{name}-version": str(self.version),
         }
         path = f"/meetings/{self.meeting_id}/items/{self.item_id}"
-        answer = self.browser.request("POST", path, urlencode(fields), more={"HX-Request": "true"})
-        if answer.status == 503:  # too busy, and said so: then nothing of it may be stored
+        response = self.browser.request("POST", path, urlencode(fields), more={"HX-Request": "true"})
+        if response.status == 503:  # too busy, and said so: then nothing of it may be stored
             self.under_way = None
             return
-        if answer.status != 200 or "已保存" not in answer.text:
-            self.refusals.append(f"{answer.status} {answer.text[:500]}")
+        if response.status != 200 or "已保存" not in response.text:
+            self.refusals.append(f"{response.status} {response.text[:500]}")
             return
-        self._read(answer.text)
+        self._read(response.text)
         self.saved, self.under_way = self.under_way, None
-        self.answers += 1
+        self.responses += 1
 
 
 def test_saved_minutes_survive_a_killed_server(app, in_db, settings, amount):
@@ -73,7 +73,7 @@ def test_saved_minutes_survive_a_killed_server(app, in_db, settings, amount):
                 stored = db.session.get_one(AgendaItem, recorder.item_id).text
             assert stored in (recorder.saved, recorder.under_way)
             recorder.saved, recorder.under_way = stored, None
-    assert sum(recorder.answers for recorder in recorders) > amount(0, 500)
+    assert sum(recorder.responses for recorder in recorders) > amount(0, 500)
     assert in_db(first_error) is None
     checked = app.test_cli_runner().invoke(args=["search", "verify"])
     assert (checked.exit_code, checked.output) == (0, "检索与记录一致。\n")

@@ -1,4 +1,4 @@
-"""No page ever answers 500 to input: nonsense in URLs, queries, fields and headers, by everybody, everywhere."""
+"""No page ever returns 500 to input: nonsense in URLs, queries, fields and headers, by everybody, everywhere."""
 
 import random
 
@@ -42,7 +42,7 @@ def requests(app, chance: random.Random, count: int):
 @pytest.mark.parametrize("login", PEOPLE)
 def test_random_requests_cause_no_server_error(app, visitor, amount, login):
     chance = random.Random(f"{login}")
-    app.testing = False  # an error answers 500, as it would in the office
+    app.testing = False  # an error returns 500, as it would in the office
     person = visitor(login)
     token = person.token()
     errors = []
@@ -51,10 +51,10 @@ def test_random_requests_cause_no_server_error(app, visitor, amount, login):
         query = fields if method != "POST" else None
         with person.client.open(
             path, method=method, data=body, query_string=query, headers=chance.choice(HEADERS)
-        ) as answer:
-            if answer.status_code >= 500:
-                errors.append(f"{answer.status_code} {method} {path} {fields}")
-            if answer.location == "/sign-in" and method == "POST" and login:  # it signed out, or changed its password
+        ) as response:
+            if response.status_code >= 500:
+                errors.append(f"{response.status_code} {method} {path} {fields}")
+            if response.location == "/sign-in" and method == "POST" and login:  # it signed out, or changed its password
                 person.sign_in_as(login)
                 token = person.token()
     assert not errors, "\n".join(errors[:10])

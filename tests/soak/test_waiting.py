@@ -67,9 +67,9 @@ def test_write_lock_timeout_returns_503_and_keeps_the_form_input(app, visitor):
     person = visitor("feng")
     form = person.open("/suggestions/new")
     with held_queue(app):
-        answer = person.submit(form, "/suggestions/new", status=503, text=TEXT)
-    assert answer.response.headers["Retry-After"] == "5"
-    assert TEXT in answer
+        response = person.submit(form, "/suggestions/new", status=503, text=TEXT)
+    assert response.response.headers["Retry-After"] == "5"
+    assert TEXT in response
     again = person.submit(form, "/suggestions/new", status=303, text=TEXT)
     assert again.location == "/suggestions"
     with app.app_context():
@@ -91,8 +91,8 @@ def test_pages_skip_the_last_seen_update_instead_of_waiting_for_the_lock(app, vi
 def test_audit_log_page_returns_503_if_its_access_cannot_be_logged(app, visitor):
     auditor = visitor("ashen")
     with held_queue(app):
-        answer = auditor.open("/log", status=503)
-    assert "signed_in" not in answer
+        response = auditor.open("/log", status=503)
+    assert "signed_in" not in response
     auditor.open("/log")
     with app.app_context():
         assert count_of(Entry, Entry.act == "access.log_read") == 1
@@ -104,8 +104,8 @@ def test_refused_post_request_still_updates_the_last_seen_time_of_the_session(ap
     age_sessions(app)
     before = seen_at(app)
     # her own suggestion: the refusal's page reads her name again, after the roll back
-    answer = person.client.post("/suggestions/1/answer", data={"csrf_token": token, "answer": TEXT, "version": "1"})
-    assert answer.status_code == 403
+    response = person.client.post("/suggestions/1/answer", data={"csrf_token": token, "answer": TEXT, "version": "1"})
+    assert response.status_code == 403
     assert seen_at(app) > before
 
 
@@ -156,7 +156,7 @@ def test_unreachable_database_returns_503_and_keeps_the_form_input(app, visitor,
     form = person.open("/suggestions/new")
     with app.app_context():
         monkeypatch.setattr(db.engine.pool, "connect", Mock(side_effect=trouble))
-    answer = person.submit(form, "/suggestions/new", status=503, text=TEXT)
-    assert TEXT in answer
+    response = person.submit(form, "/suggestions/new", status=503, text=TEXT)
+    assert TEXT in response
     assert "系统正忙" in person.submit(form, "/suggestions/new", htmx=True, status=503, text=TEXT)
     person.open("/", status=503)

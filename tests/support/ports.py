@@ -29,6 +29,6 @@ def is_listening(port: str) -> bool:
 def status_of(port: str, path: str) -> int:
     with closing(http.client.HTTPConnection("127.0.0.1", int(port), timeout=PATIENCE)) as connection:
         connection.request("GET", path)
-        answer = connection.getresponse()
-        answer.read()
-        return answer.status
+        response = connection.getresponse()
+        response.read()
+        return response.status

@@ -7,7 +7,7 @@ from sqlalchemy import select, text
 from sqlalchemy.orm import selectinload
 
 from bench import buffers, data, engines, morning, records, used
-from bench.client import Answer
+from bench.client import Response
 from xiqiao.config import load_settings
 from xiqiao.core.db import db
 from xiqiao.meetings.models import Meeting
@@ -49,7 +49,7 @@ def test_meeting_records_generated_for_benchmarks_have_attendance_and_are_indexe
 
 
 def test_benchmark_crawls_through_the_links_of_a_server(app, monkeypatch):
-    page = Answer(200, {"content-type": "text/html"}, b'<a href="/me"></a>')
+    page = Response(200, {"content-type": "text/html"}, b'<a href="/me"></a>')
     monkeypatch.setattr(used, "Browser", lambda *_, **__: SimpleNamespace(get=lambda _path: page))
     assert len(used.open_every_kind(SimpleNamespace(port=0), app, ["lin"])) == 3
 

@@ -8,12 +8,12 @@ from flask import has_app_context
 from sqlalchemy import event
 
 from tests.support.database import InDatabase, stored_rows
-from tests.support.visitor import Answer, Visitor
+from tests.support.visitor import Response, Visitor
 from xiqiao.core.db import db
 from xiqiao.core.storage.undo import RememberedAct
 
 
-def undo_link(page: Answer) -> str:
+def undo_link(page: Response) -> str:
     """Return the URL of the last undo that the page offers."""
     links = re.findall(r"/undo/\d+", page.html)
     assert links, f"no undo is offered: {page}"
@@ -23,8 +23,8 @@ def undo_link(page: Answer) -> str:
 def assert_undo_restores(
     function: str,
     person: Visitor,
-    act: Callable[[], Answer],
-    undo: Callable[[Answer], object] | None = None,
+    act: Callable[[], Response],
+    undo: Callable[[Response], object] | None = None,
     kept: Collection[str] = (),
 ) -> None:
     """Do an act through its page, undo it at once, and compare all tables except the audit log and the counters.
@@ -41,12 +41,12 @@ def assert_undo_restores(
     before = _rows(person.app)
     event.listen(RememberedAct, "init", note_callers)
     try:
-        answer = act()
+        response = act()
     finally:
         event.remove(RememberedAct, "init", note_callers)
-    assert f"xiqiao.{function}" in callers, f"{function} has remembered no act: {answer}"
+    assert f"xiqiao.{function}" in callers, f"{function} has remembered no act: {response}"
     assert _differences(before, _rows(person.app), kept), "the act has changed nothing"
-    page = person.open(answer.location) if answer.location else answer
+    page = person.open(response.location) if response.location else response
     if undo:
         undo(page)
     else:

@@ -114,7 +114,7 @@ class Document:
         return [attributes for name, attributes in self.elements if name == tag]
 
 
-class Answer:
+class Response:
     """An inspected response."""
 
     def __init__(self, response: TestResponse) -> None:
@@ -152,7 +152,7 @@ class Answer:
         return next(filter(None, re.findall(r'<option[^>]* value="([^"]*)"', inside[0])))
 
 
-def links_on(page: Answer, prefix: str = "") -> list[str]:
+def links_on(page: Response, prefix: str = "") -> list[str]:
     """Return the URLs of the page's links that begin with `prefix`."""
     return [link["href"] for link in page.document.all("a") if "href" in link and link["href"].startswith(prefix)]
 
@@ -186,42 +186,44 @@ class Visitor:
             signer = SecureCookieSessionInterface().get_signing_serializer(self.app)
             self.client.set_cookie(self.app.config["SESSION_COOKIE_NAME"], signer.dumps({SECRET: secret}))
 
-    def open(self, path: str, status: int = 200, htmx: bool = False) -> Answer:
-        answer = Answer(self.client.get(path, headers=self.headers(htmx)))
-        assert answer.status == status, f"{path}: {answer}"
-        return answer
+    def open(self, path: str, status: int = 200, htmx: bool = False) -> Response:
+        response = Response(self.client.get(path, headers=self.headers(htmx)))
+        assert response.status == status, f"{path}: {response}"
+        return response
 
     def headers(self, htmx: bool) -> dict[str, str]:
         return {**HTMX, "X-Drawn-For": self.public_id} if htmx else {}
 
-    def submit(self, page: Answer, action: str, htmx: bool = False, status: int | None = None, **values: Any) -> Answer:
+    def submit(
+        self, page: Response, action: str, htmx: bool = False, status: int | None = None, **values: Any
+    ) -> Response:
         """Fill in the page's form with this action, and submit it. A value of None removes a field.
 
         Each call has a new idempotency key. To send the same form twice, pass the `form_key` of the earlier page.
         """
         fields = {**page.form(action)["fields"], "form_key": secrets.token_hex(8), **values}
         fields = {name: value for name, value in fields.items() if value is not None}
-        answer = Answer(self.client.post(action, data=fields, headers=self.headers(htmx)))
+        response = Response(self.client.post(action, data=fields, headers=self.headers(htmx)))
         if status is not None:
-            assert answer.status == status, f"{action}: {answer}"
-        return answer
+            assert response.status == status, f"{action}: {response}"
+        return response
 
     def fill_in(
         self, path: str, action: str = "", /, htmx: bool = False, status: int | None = 303, **values: Any
-    ) -> Answer:
+    ) -> Response:
         """Open a page, fill in its form and send it.
 
         Pass `action` if the form does not post to the page's own path. `status` is the expected one; None accepts any.
         """
         return self.submit(self.open(path), action or path, htmx, status, **values)
 
-    def post(self, path: str, htmx: bool = False, status: int | None = None, **values: Any) -> Answer:
+    def post(self, path: str, htmx: bool = False, status: int | None = None, **values: Any) -> Response:
         """Post these values with a valid CSRF token without opening a page, as a script or an attacker would."""
         fields = {"csrf_token": self.token(), "drawn_for": self.public_id, **values}
-        answer = Answer(self.client.post(path, data=fields, headers=self.headers(htmx)))
+        response = Response(self.client.post(path, data=fields, headers=self.headers(htmx)))
         if status is not None:
-            assert answer.status == status, f"{path}: {answer}"
-        return answer
+            assert response.status == status, f"{path}: {response}"
+        return response
 
     def token(self) -> str:
         """Return the CSRF token of this browser without opening a page."""
@@ -244,13 +246,13 @@ def behaviours(name: str) -> set[str]:
     return set(re.findall(r"xiqiao\.behaviour\('([\w-]+)'", " ".join(texts)))
 
 
-def inspect(answer: Answer) -> None:
+def inspect(response: Response) -> None:
     """Check the conventions of every whole page."""
-    document, html = answer.document, answer.html
+    document, html = response.document, response.html
     headings = [attributes for tag, attributes in document.elements if tag == "h1"]
     assert len(headings) == 1, f"{len(headings)} h1 on the page"
     title, heading = document.text("title"), " ".join(document.text("h1").split())
-    expected = heading if answer.status not in (409, 422) else f"错误：{heading}"
+    expected = heading if response.status not in (409, 422) else f"错误：{heading}"
     assert title.startswith((heading, f"错误：{heading}")), f"title {title!r} does not begin with {expected!r}"
     assert 'lang="zh-CN"' in html
     ids = [attributes["id"] for _, attributes in document.elements if "id" in attributes]
@@ -273,7 +275,7 @@ def inspect(answer: Answer) -> None:
     for form in document.forms:
         if form["method"].lower() == "post":
             assert "csrf_token" in form["fields"], f"no token in the form to {form['action']}"
-            offers = form["choices"] if answer.status == 200 else {}  # a refused form explains a missing choice
+            offers = form["choices"] if response.status == 200 else {}  # a refused form explains a missing choice
             unseen = [name for name, offered in offers.items() if is_sent_unseen(offered)]
             assert not unseen, f"the first of several is sent though nobody chose it (ChosenField): {unseen}"
 

@@ -8,7 +8,7 @@ from urllib.parse import urlencode, urljoin
 from lxml import html
 from werkzeug.datastructures import FileStorage, MultiDict
 
-from tests.support.visitor import Answer
+from tests.support.visitor import Response
 from xiqiao.config import ROOT
 from xiqiao.home.manuals.library import SUFFIX
 
@@ -111,14 +111,14 @@ class Person:
         if response.location:
             self._load(urljoin(url, response.location))
             return
-        answer = Answer(response)
-        assert answer.status == 200, f"{url}: {answer}"
-        if not answer.html:
+        inspected = Response(response)
+        assert inspected.status == 200, f"{url}: {inspected}"
+        if not inspected.html:
             self.download = response.data
             return
         self.url = url
         self.files = {}
-        self.page = html.document_fromstring(answer.html)
+        self.page = html.document_fromstring(inspected.html)
         for template in self.page.xpath("//template"):
             template.drop_tree()
 

@@ -45,7 +45,7 @@ chmod 755 "$target"
 schema_before=$(schema)
 status=0
 sh "$target/xiqiao.sh" install --upgrade || status=$?
-# After status 3 a service does not answer, but the data are upgraded: the former program no longer fits them.
+# After status 3 a service does not respond, but the data are upgraded: the former program no longer fits them.
 if [ $status = 0 ] || [ $status = 3 ]; then
     [ "$services" = xiqiao ] || systemctl start xiqiao-public 2>/dev/null || true
     [ ! -e "$former" ] || echo "原来的程序保留在 The former program is kept in: $former"

@@ -57,7 +57,7 @@ def record_each(
 def record_access(act: str, *, by: Person | None, about: Reference | None = None, **facts: Any) -> None:
     """Record a GET or a refused request, in a transaction of its own after the request.
 
-    If the entry cannot be written, the answer is 503: no sensitive page is shown without an entry.
+    If the entry cannot be written, the response is 503: no sensitive page is shown without an entry.
     """
     write_afterwards(
         partial(_append, act=act, facts_by_entry=[facts], shared_columns=_shared_columns(by, about, NOTHING))

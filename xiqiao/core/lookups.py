@@ -1,4 +1,4 @@
-"""Look-ups of one row by an id from a request, which answer 404 if it is missing."""
+"""Look-ups of one row by an id from a request, which abort with 404 if it is missing."""
 
 from collections.abc import Iterable
 from typing import Any, TypeVar

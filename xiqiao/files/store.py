@@ -110,7 +110,7 @@ def file_or_404(files: Iterable[File], code: str) -> File:
 def send(file: File, *, thumbnail: bool = False) -> Response:
     """Send a file: an image inline, any other as a download. The caller checks authority.
 
-    A lost image is answered by a picture that says so, and any other lost file raises RuleBroken.
+    A lost image is replaced by a picture that says so, and any other lost file raises RuleBroken.
     """
     if file.is_image and file.is_lost:  # a whole thumbnail would hide the loss
         abort(Response(LOST_PICTURE.read_bytes(), 410, mimetype="image/png"))

@@ -12,7 +12,7 @@ from typing import Any
 
 from flask import current_app
 
-from xiqiao.jobs.robots import ANSWER_SECONDS, NotSent, Unsure, robot_of
+from xiqiao.jobs.robots import RESPONSE_SECONDS, NotSent, Unsure, robot_of
 
 
 def has_channel() -> bool:
@@ -71,7 +71,7 @@ def send(channel: str, subject: str, body: str) -> None:
         is_accepted = service.notify(title=subject, body=body, body_format="text")  # otherwise e-mail is HTML
     except Exception as error:  # a plugin may raise anything, even after it has sent the message
         raise Unsure(f"{type(error).__name__}: {error}") from error
-    if not is_accepted and time.monotonic() - began >= ANSWER_SECONDS:
+    if not is_accepted and time.monotonic() - began >= RESPONSE_SECONDS:
         raise Unsure("通知渠道没有回音")
     if not is_accepted:
         raise NotSent("通知渠道没有接受这条消息")
@@ -86,5 +86,5 @@ def _apprise_for(channel: str) -> Any:
     if not service.add(channel):
         raise NotSent("channel_urls 中有不认识的地址")
     for plugin in service:
-        plugin.socket_connect_timeout = plugin.socket_read_timeout = ANSWER_SECONDS
+        plugin.socket_connect_timeout = plugin.socket_read_timeout = RESPONSE_SECONDS
     return service

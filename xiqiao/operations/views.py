@@ -92,12 +92,12 @@ def dismiss_job(job_id: int) -> Response:
 @bp.get("/healthz")
 @outward
 def healthz() -> Response:
-    """Answer that the process is alive."""
+    """Respond that the process is alive."""
     return jsonify(status="ok")
 
 
 @bp.get("/readyz")
 @public
 def readyz() -> tuple[Response, int]:
-    """Answer whether the database fits the program. If it cannot be reached, the general error page answers 503."""
+    """Report whether the database fits the program. If it cannot be reached, the general error page returns 503."""
     return (jsonify(status="not ready"), 503) if why_not_served() else (jsonify(status="ok"), 200)

@@ -24,5 +24,5 @@ class Connection(HTTPChannel):  # type: ignore[misc]  # waitress has no types
 
     @property
     def is_idle(self) -> bool:
-        """Return whether no request is being received or answered, and no answer is being sent."""
+        """Return whether no request is being received or handled, and no response is being sent."""
         return self.request is None and not (self.requests or self.total_outbufs_len or self.will_close)

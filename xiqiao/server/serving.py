@@ -35,7 +35,7 @@ PROCESSES = 2
 #: Threads of each process of granian, where a slow sender occupies one. Those of waitress: `server/threads.py`.
 THREADS = 16
 #: Open connections of each process. Each may take three of a service's 1,024 descriptors: its socket, and temporary
-#: files for a large request and a large answer. On Windows more than 512 sockets would end the server.
+#: files for a large request and a large response. On Windows more than 512 sockets would end the server.
 CONNECTIONS = 300
 #: Settings of waitress. The application decides which proxies it trusts. waitress takes larger bodies than
 #: the application, into temporary files: its own refusal closes the connection, which browsers show as a network error.

@@ -1,6 +1,6 @@
 """Threads of the web server: some for requests that read, and others for those that may write.
 
-So writers who wait for a long import never occupy the threads that answer pages.
+So writers who wait for a long import never occupy the threads that serve pages.
 """
 
 import time
@@ -20,7 +20,7 @@ WRITING_THREADS = 4
 
 @dataclass(frozen=True)
 class ReadingTask:
-    """Task for waitress that answers the next request of a connection in its turn."""
+    """Task for waitress that serves the next request of a connection in its turn."""
 
     connection: Any
     turns: Turns

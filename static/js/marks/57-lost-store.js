@@ -1,5 +1,5 @@
 /* Reloads a scoring page whose store is lost (49-queue-store.js), so that the queue can send what waits on disk. It does
-   so only when the server has just answered, nothing exists in memory alone, and the judge has paused. */
+   so only when the server has just responded, nothing exists in memory alone, and the judge has paused. */
 (() => {
   'use strict';
 

@@ -1,5 +1,5 @@
 /* Hides a score sheet until its marks are read: a tap on a card that lacks its mark would replace mark and reason.
-   The store or the server may never answer, so in the end the sheet opens with a warning. */
+   The store or the server may never respond, so in the end the sheet opens with a warning. */
 (() => {
   'use strict';
 

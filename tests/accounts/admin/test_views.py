@@ -48,9 +48,9 @@ def test_login_defaults_to_the_name_in_pinyin(visitor):
     admin = visitor("axi")
     for expected in ("ouyingying", "ouyingying2", "ouyingying3"):
         values = {**NEW, "login": "", "name": "区莹莹", "phone": "", "unit_id": "0"}
-        answer = admin.fill_in("/accounts/new", **values)
-        assert expected in admin.open(answer.location)
-    refusal = visitor("aan").fill_in(f"{answer.location}/grants/new", role="member", reason="上报", status=422)
+        response = admin.fill_in("/accounts/new", **values)
+        assert expected in admin.open(response.location)
+    refusal = visitor("aan").fill_in(f"{response.location}/grants/new", role="member", reason="上报", status=422)
     assert "没有所属单位" in refusal
 
 

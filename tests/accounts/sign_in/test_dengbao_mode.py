@@ -61,9 +61,9 @@ def test_password_older_than_ninety_days_must_be_changed_at_sign_in(in_db, visit
         assert next_step(account("feng"), passed_second_factor=True, at=now() - timedelta(hours=1)) is None
     person = visitor()
     sign_in(person, next="/rules")
-    answer = person.fill_in("/sign-in/second-factor", code=pyotp.TOTP(secret).now())
-    assert answer.location == "/sign-in/new-password"
-    page = person.open(answer.location)
+    response = person.fill_in("/sign-in/second-factor", code=pyotp.TOTP(secret).now())
+    assert response.location == "/sign-in/new-password"
+    page = person.open(response.location)
     for password, sentence in (
         ("Short1!", "至少 10 位，"),
         ("osmanthus-terrace", "三类"),

@@ -1,7 +1,7 @@
 """A slip that serves an ended and a running round reveals no mark of the ended one, and no mark of another judge.
 
 The office can reissue the slip for the running round and open it, so even the guest's own marks of the ended round are
-secret. As in `test_blind.py`, two databases that differ in those marks must answer every GET alike.
+secret. As in `test_blind.py`, two databases that differ in those marks must respond to every GET alike.
 """
 
 from dataclasses import replace
@@ -38,15 +38,15 @@ def server(request, app, settings):
 
 
 def crawl(server, phone):
-    """Return the answers to each GET of the appraisal, with the ids of both rounds and of a station of each."""
-    answers = {}
+    """Return the responses to each GET of the appraisal, with the ids of both rounds and of a station of each."""
+    responses = {}
     for rule in server.url_map.iter_rules():
         if "GET" in rule.methods and server.view_functions[rule.endpoint].__module__.startswith("xiqiao.appraisal."):
             for first_id in ("1", "2" if "round_id" in rule.arguments else "4"):
                 path = filled(rule.rule, [first_id, "1", "1", "1"])
                 with phone.client.get(path) as response:
-                    answers[path] = response.status_code, plain(response.get_data())
-    return answers
+                    responses[path] = response.status_code, plain(response.get_data())
+    return responses
 
 
 def change_marks(condition):

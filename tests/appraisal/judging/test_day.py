@@ -63,9 +63,9 @@ def send_sheet(judge, seen=SEEN):
 
 def test_invalid_mark_gets_a_json_error_and_does_not_create_a_score_sheet(visitor, in_db):
     judge = visitor(A)
-    answer = judge.post("/sheets/1/marks/3", entry="20", reason="长" * 301, token=token(judge))
-    assert answer.status == 422
-    assert "最多 300" in answer.response.json["refusal"]
+    response = judge.post("/sheets/1/marks/3", entry="20", reason="长" * 301, token=token(judge))
+    assert response.status == 422
+    assert "最多 300" in response.response.json["refusal"]
     assert in_db(lambda: db.session.get(ScoreSheet, 1)) is None
 
 
@@ -182,9 +182,9 @@ class TestHandingIn:
 
     def test_sheet_submission_is_refused_if_a_mark_was_changed_on_another_phone(self, judge):
         send(judge, "2", "B", version=1)
-        answer = send_sheet(judge)
-        assert answer.status == 409
-        assert "在别处改过" in answer.response.json["refusal"]
+        response = send_sheet(judge)
+        assert response.status == 409
+        assert "在别处改过" in response.response.json["refusal"]
         assert send_sheet(judge, SEEN | {"2": 2}).status == 200
 
     def test_form_submission_is_refused_if_a_mark_changed_since_it_was_shown(self, judge):
@@ -231,7 +231,7 @@ def close():
 def test_mark_for_a_closed_sheet_is_refused_with_the_reason(visitor, in_db, change, word, left):
     in_db(change)
     judge = visitor(A)
-    answer = send(judge, "2", "A").response.json
-    assert word in answer["refusal"]
-    assert answer["closed"]
+    response = send(judge, "2", "A").response.json
+    assert word in response["refusal"]
+    assert response["closed"]
     assert left in judge.open("/sheets/day")

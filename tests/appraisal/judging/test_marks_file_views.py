@@ -36,8 +36,8 @@ def brought(judge, marks, account=None, status=200):
 
 
 def test_importing_a_marks_file_creates_the_sheet_and_saves_each_mark(app, judge):
-    answer = brought(judge, [line(judge, 3, "20"), line(judge, 1, "0.5", reason="门牌缺失")])
-    assert answer.html.count("已保存") == 2
+    response = brought(judge, [line(judge, 3, "20"), line(judge, 1, "0.5", reason="门牌缺失")])
+    assert response.html.count("已保存") == 2
     assert saved(app) == {"3": "20", "1": "0.5"}
 
 
@@ -45,9 +45,9 @@ def test_imported_mark_based_on_an_older_version_is_reported_as_outdated(judge):
     """Tapped to and fro without a network, while the same judge went on elsewhere."""
     for number, entry in enumerate(("20", "25")):
         brought(judge, [line(judge, 3, entry, drawn_from=number)])
-    answer = brought(judge, [line(judge, 3, "20", drawn_from=1)])
-    assert "又保存过" in answer
-    assert "已保存" not in answer
+    response = brought(judge, [line(judge, 3, "20", drawn_from=1)])
+    assert "又保存过" in response
+    assert "已保存" not in response
 
 
 def test_invalid_lines_of_a_marks_file_are_refused_and_the_others_are_saved(app, judge):
@@ -60,10 +60,10 @@ def test_invalid_lines_of_a_marks_file_are_refused_and_the_others_are_saved(app,
         line(judge, 3, "20", station=99),
         line(judge, 5, "20", reason="长" * 301),
     ]
-    answer = brought(judge, [*wrong, line(judge, 2, "A")])
-    assert answer.html.count(">未保存<") >= len(wrong)
+    response = brought(judge, [*wrong, line(judge, 2, "A")])
+    assert response.html.count(">未保存<") >= len(wrong)
     for word in ("满分 30 分", "不是从您现在的", "不是您的评分表", "不由您在这个站点打分", "又保存过", "最多 300"):
-        assert word in answer, word
+        assert word in response, word
     assert saved(app) == {"2": "A"}
 
 

@@ -69,28 +69,28 @@ class TestTheSheet:
 
     def test_invalid_score_sheet_is_not_saved_and_keeps_the_typed_values(self, app, sheet_page):
         judge, path, page = sheet_page
-        answer = judge.submit(page, path, **fields({"3": "30.5", "2": "B"}), status=422)
-        assert "满分 30 分" in answer
-        assert answer.form(path)["fields"]["m3-entry"] == "30.5"
-        assert answer.form(path)["fields"]["m2-entry"] == "B"
+        response = judge.submit(page, path, **fields({"3": "30.5", "2": "B"}), status=422)
+        assert "满分 30 分" in response
+        assert response.form(path)["fields"]["m3-entry"] == "30.5"
+        assert response.form(path)["fields"]["m2-entry"] == "B"
         assert saved(app) == {}
 
     def test_stale_score_sheet_is_refused_and_shows_the_typed_and_the_saved_mark(self, app, sheet_page):
         judge, path, page = sheet_page
         judge.fill_in(path, **fields({"3": "20"}))
         judge.submit(page, path, status=303)  # what was left as it was rendered overwrites nothing
-        answer = judge.submit(page, path, **fields({"3": "25", "2": "A"}), status=409)
-        assert "您填的：25" in answer
-        assert "已保存的：20" in answer
+        response = judge.submit(page, path, **fields({"3": "25", "2": "A"}), status=409)
+        assert "您填的：25" in response
+        assert "已保存的：20" in response
         assert saved(app) == {"3": "20"}
-        judge.submit(answer, path, status=303)  # in sight of both
+        judge.submit(response, path, status=303)  # in sight of both
         assert saved(app) == {"3": "25", "2": "A"}
 
     def test_score_sheet_with_a_forged_token_is_refused_with_a_message(self, app, sheet_page):
         judge, path, page = sheet_page
         for token in ("", "0" * 30, "假"):
-            answer = judge.submit(page, path, **fields({"3": "20"}), token=token, status=409)
-            assert "不是从您现在的这张评分表" in answer, token
+            response = judge.submit(page, path, **fields({"3": "20"}), token=token, status=409)
+            assert "不是从您现在的这张评分表" in response, token
         assert saved(app) == {}
 
     @pytest.mark.parametrize("why", ["您已不在这一轮的评审组里", "阶段，不能再改"])
@@ -119,18 +119,18 @@ class TestTheSheet:
 
 class TestOneMark:
     def test_single_mark_is_saved_and_returned_as_json(self, sheet_page):
-        answer = send(sheet_page, "3", entry="２5.5")
-        assert answer.json["sentence"].startswith("已保存 ")
+        response = send(sheet_page, "3", entry="２5.5")
+        assert response.json["sentence"].startswith("已保存 ")
         stored = {"number": 1, "entry": "25.5", "reason": "", "points": "25.5", "attempt": ""}
-        assert answer.json == {"sentence": answer.json["sentence"], **stored}
+        assert response.json == {"sentence": response.json["sentence"], **stored}
 
     def test_saving_a_stale_mark_gives_409_with_the_stored_mark(self, sheet_page):
         assert send(sheet_page, "3", drawn_from="1").json["stored"]["number"] == 0
         for version in ("0", "0", "1"):  # sent again or unchanged, it is one mark
             assert send(sheet_page, "3", drawn_from=version, attempt="123").json["number"] == 1
-        answer = send(sheet_page, "3", entry="25", attempt="456")
-        assert answer.status_code == 409
-        assert (answer.json["stored"]["entry"], answer.json["stored"]["attempt"]) == ("20", "123")
+        response = send(sheet_page, "3", entry="25", attempt="456")
+        assert response.status_code == 409
+        assert (response.json["stored"]["entry"], response.json["stored"]["attempt"]) == ("20", "123")
 
     def test_delayed_request_does_not_overwrite_a_newer_mark(self, app, sheet_page):
         """20 is stored; 25 hangs on its way while the judge goes back to 20; then 25 arrives."""
@@ -152,10 +152,10 @@ class TestOneMark:
             ("4", {"entry": "8,1"}, "不由评委打分"),
             ("99", {}, "不在这一轮的考评表里"),
         ):
-            answer = send(sheet_page, number, **more)
-            assert answer.status_code == 422, more
-            assert word in answer.json["refusal"], more
-            assert not answer.json.get("closed"), f"phones send again what only a closed sheet refused: {more}"
+            response = send(sheet_page, number, **more)
+            assert response.status_code == 422, more
+            assert word in response.json["refusal"], more
+            assert not response.json.get("closed"), f"phones send again what only a closed sheet refused: {more}"
         assert saved(app) == {}
 
 
@@ -175,10 +175,10 @@ class TestHandingIn:
 
     def test_submission_locks_the_sheet_until_it_is_withdrawn(self, app, sheet_page):
         judge, path, page = sheet_page
-        answer = judge.submit(page, path, **fields(FULL), **{"m3-reason": "资料齐全"}, act="submit", status=303)
-        assert answer.location == f"{path}/submission"
-        assert "不是从您现在的这张评分表" in judge.fill_in(answer.location, token="0", status=422)
-        judge.fill_in(answer.location)
+        response = judge.submit(page, path, **fields(FULL), **{"m3-reason": "资料齐全"}, act="submit", status=303)
+        assert response.location == f"{path}/submission"
+        assert "不是从您现在的这张评分表" in judge.fill_in(response.location, token="0", status=422)
+        judge.fill_in(response.location)
         locked = judge.open(path)
         assert "当天之内可以自己撤回" in locked
         assert "3 党员作用 30 30 30 资料齐全" in downloaded(judge, f"{path}/document")

@@ -50,9 +50,9 @@ class TestTheJudge:
         visitor(A).open(COMPARISON, status=404)
 
     def test_refused_practice_sheet_keeps_the_typed_values(self, in_db, visitor):
-        answer = visitor(A).fill_in(TRY, status=422, **{"m1-entry": "1", "m3-entry": "30.5"})
+        response = visitor(A).fill_in(TRY, status=422, **{"m1-entry": "1", "m3-entry": "30.5"})
         for words in ("满分 30 分，不能超过", "这一项未评", "扣分要写明原因", 'value="30.5"'):
-            assert words in answer
+            assert words in response
         assert in_db(lambda: count_of(PracticeSheet)) == 0
 
     def test_sample_is_not_found_for_users_outside_the_panel(self, visitor):

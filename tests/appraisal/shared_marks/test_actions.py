@@ -90,10 +90,10 @@ class TestAFigure:
         lin = visitor("lin")
         rendered = lin.open(CORRECTION)
         visitor("judge-b").fill_in(CORRECTION, **{"m5-entry": "18.37", "m5-reason": "漏录两次"})
-        answer = lin.submit(rendered, CORRECTION, **FULL_POINTS, status=409)
-        assert "漏录两次" in answer
-        assert 'value="20"' in answer
-        lin.submit(answer, CORRECTION, status=303)
+        response = lin.submit(rendered, CORRECTION, **FULL_POINTS, status=409)
+        assert "漏录两次" in response
+        assert 'value="20"' in response
+        lin.submit(response, CORRECTION, status=303)
 
     def test_figure_correction_is_refused_for_a_recused_judge_or_without_data(self, context):
         round_, (station, *_) = scoring()

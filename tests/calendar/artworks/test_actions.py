@@ -95,9 +95,9 @@ def test_artwork_after_the_deadline_is_refused_and_its_text_is_kept(visitor):
     hebo = visitor("hebo")
     page = hebo.open(SEND)
     take_works(-1)
-    answer = hebo.submit(page, SEND, **POEM, status=422)
-    assert "已经截止。您写的都还在下面" in answer
-    assert answer.form(SEND)["fields"]["text"].split() == POEM["text"].split()
+    response = hebo.submit(page, SEND, **POEM, status=422)
+    assert "已经截止。您写的都还在下面" in response
+    assert response.form(SEND)["fields"]["text"].split() == POEM["text"].split()
     assert SEND not in hebo.open(EVENT)
 
 

@@ -1,4 +1,4 @@
-"""The URL of a 订阅 is its owner's, until it is revoked; all others answer alike."""
+"""The URL of a 订阅 is its owner's, until it is revoked; all others respond alike."""
 
 import re
 
@@ -32,11 +32,11 @@ def test_revoked_altered_and_invented_feed_urls_give_the_same_404(context):
     altered = good[:-1] + ("0" if good[-1] != "0" else "1")
     assert read(f"/feeds/{good}.ics").status_code == 200
     codes = [revoked.code, disabled.code, altered, f"0{good}", "1-" + "0" * 30, "999999-" + "a" * 30, "x", "订阅"]
-    answers = [read(f"/feeds/{code}.ics") for code in codes]
-    assert {(each.status_code, each.get_data(), each.content_type) for each in answers} == {
+    responses = [read(f"/feeds/{code}.ics") for code in codes]
+    assert {(each.status_code, each.get_data(), each.content_type) for each in responses} == {
         (404, "没有找到\n".encode(), "text/plain; charset=utf-8")
     }
-    assert not [each for each in answers if "Set-Cookie" in each.headers or "ETag" in each.headers]
+    assert not [each for each in responses if "Set-Cookie" in each.headers or "ETag" in each.headers]
 
 
 def test_card_and_feed_codes_are_not_interchangeable(context):

@@ -133,7 +133,7 @@ def test_single_event_ics_file_matches_its_entry_in_the_feed(feed_path, kept, vi
     got = visitor("hebo").open(f"/calendar/events/{kept}/event.ics").response
     assert got.headers["Content-Disposition"].startswith("attachment; filename=event-")
     assert got.headers["Cache-Control"] == "no-store", "of somebody signed in"
-    alone, among = (icalendar.Calendar.from_ical(answer.data) for answer in (got, read(feed_path)))
+    alone, among = (icalendar.Calendar.from_ical(response.data) for response in (got, read(feed_path)))
     (event,) = alone.walk("VEVENT")
     assert event in among.walk("VEVENT")
     assert event["URL"].endswith(f"/p/{event['UID']}")

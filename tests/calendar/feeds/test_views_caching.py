@@ -1,4 +1,4 @@
-"""The answer to a calendar program: its headers, and a new version only when its calendar has changed."""
+"""The response to a calendar program: its headers, and a new version only when its calendar has changed."""
 
 import pytest
 

@@ -37,11 +37,11 @@ def test_uploaded_photographs_are_visible_to_everyone_who_sees_the_event(visitor
 def test_non_image_upload_is_refused_and_a_duplicate_is_stored_once(visitor, monkeypatch):
     monkeypatch.setattr("xiqiao.calendar.photographs.actions.MOST_PHOTOGRAPHS", 1)
     feng = visitor("feng")
-    answers = [send(feng, photograph("red"), htmx=True) for _ in range(2)]
-    assert [(answer.status, len(pictures_on(answer))) for answer in answers] == [(201, 1), (200, 1)]
+    responses = [send(feng, photograph("red"), htmx=True) for _ in range(2)]
+    assert [(response.status, len(pictures_on(response))) for response in responses] == [(201, 1), (200, 1)]
     for pictures, why in (((b"%PDF-1.4",), "这里只收照片"), ((), "请先选照片。"), ((photograph("blue"),), "最多 1 张")):
-        answer = send(feng, *pictures, htmx=True)
-        assert (answer.status, why in answer) == (409, True)
+        response = send(feng, *pictures, htmx=True)
+        assert (response.status, why in response) == (409, True)
 
 
 def test_secrecy_marking_in_the_file_name_of_a_photograph_gives_a_warning(visitor):

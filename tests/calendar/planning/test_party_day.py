@@ -84,8 +84,8 @@ def test_changed_event_is_labelled_as_changed_on_the_dashboard_and_in_its_notice
     assert "地点已改" in visitor("hebo").open("/")
     put_off(loaded(key), soon(9))
     assert notice_picture(loaded(key), "")["title"].startswith("【改期】")
-    answer = visitor("feng").fill_in(f"/calendar/events/{key}/cancellation", reason="台风")
-    assert answer.location == f"/calendar/events/{key}/text"
+    response = visitor("feng").fill_in(f"/calendar/events/{key}/cancellation", reason="台风")
+    assert response.location == f"/calendar/events/{key}/text"
 
 
 def test_event_form_refuses_invitees_and_capacity_if_the_audience_is_a_whole_unit(visitor):

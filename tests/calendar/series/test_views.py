@@ -102,8 +102,8 @@ def test_invalid_series_form_shows_validation_errors(visitor, ids):
         ({"repeat": "lunar", "month": 1, "on_day": 31}, "农历一个月最多 30 天"),
         ({"repeat": "daily"}, "每月学习"),
     ):
-        answer = feng.submit(page, path, status=422, **series_said(ids, **more))
-        assert [sentence for sentence in sentences.split("|") if sentence not in answer] == [], more
+        response = feng.submit(page, path, status=422, **series_said(ids, **more))
+        assert [sentence for sentence in sentences.split("|") if sentence not in response] == [], more
 
 
 def test_series_form_lists_individual_branches_only_if_there_are_few(visitor, ids, monkeypatch):

@@ -63,9 +63,11 @@ def test_exceptions_are_mapped_to_their_http_status(app, visitor):
         raise raised[place][0]
 
     for place, (_, status) in enumerate(raised):
-        answer = visitor().open(f"/fails/{place}", status=status)
-        assert "secret" not in answer
-        assert bool(re.search("编号：? ?[0-9a-f]{8}", answer.words)) is (status == 500), "an error of ours has a number"
+        response = visitor().open(f"/fails/{place}", status=status)
+        assert "secret" not in response
+        assert bool(re.search("编号：? ?[0-9a-f]{8}", response.words)) is (status == 500), (
+            "an error of ours has a number"
+        )
     app.testing = True
 
 

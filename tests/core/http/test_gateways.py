@@ -9,7 +9,7 @@ from werkzeug import Client, Request, Response
 from tests.calendar.helpers import published
 from tests.support import engines
 from tests.support.cast import account, member
-from tests.support.visitor import Answer
+from tests.support.visitor import Response as InspectedResponse
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.config import BadSettings, Settings, load_settings
 from xiqiao.core.clock import now
@@ -64,7 +64,7 @@ def test_personal_card_page_works_under_a_url_prefix(engine):
             reply = f"{card}/events/{published(wants_reply=True).id}/reply"
             db.session.commit()
         phone = app.test_client()
-        page = Answer(phone.get(card, base_url=HOST))
+        page = InspectedResponse(phone.get(card, base_url=HOST))
         assert all(path.startswith("/xqdj/") for path in re.findall(r'="(/[^"]*)"', page.html))
         assert "Strict-Transport-Security" not in page.response.headers, "the host is the district's"
         assert phone.post(reply, base_url=HOST, data=page.form(reply)["fields"]).location.startswith(card)

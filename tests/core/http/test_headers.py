@@ -1,4 +1,4 @@
-"""Headers of every answer: strict policy, nothing kept on shared computers, cookies out of reach of scripts."""
+"""Headers of every response: strict policy, nothing kept on shared computers, cookies out of reach of scripts."""
 
 from datetime import UTC, datetime
 

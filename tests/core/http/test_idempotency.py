@@ -1,4 +1,4 @@
-"""A form that comes twice is one action: its answer was lost, the button was pressed twice, the page was loaded again."""
+"""A form that comes twice is one action: its response was lost, the button pressed twice, the page reloaded."""
 
 import io
 from contextvars import Context
@@ -36,9 +36,9 @@ def test_resubmitted_form_saves_once_and_replays_its_message(visitor, count_stor
     person.submit(page, NEW, **fields | {"text": ""}, status=422)
     for _ in range(2):
         assert [person.submit(page, NEW, **fields).location for _ in range(2)] == ["/suggestions"] * 2
-        answer = person.open("/suggestions")
-        assert answer.html.count("已提交，党建办答复后会显示在这里。") == 1
-        assert 'data-draft-key="suggestion:new"' in answer
+        response = person.open("/suggestions")
+        assert response.html.count("已提交，党建办答复后会显示在这里。") == 1
+        assert 'data-draft-key="suggestion:new"' in response
     assert count_stored() == 1
     person.fill_in(NEW, text="字号请加大。")
     assert count_stored() == 2, "a page rendered anew is a new form"
@@ -51,12 +51,12 @@ def test_resubmitted_create_form_with_changed_values_returns_409(visitor, count_
     key = key_of(page, NEW)
     person.submit(page, NEW, text="字号请加大。", form_key=key, status=303)
     longer_text = "字号请加大，行距也再宽一点。" * 4
-    answer = person.submit(page, NEW, text=longer_text, form_key=key, version="", htmx=htmx, status=409)
-    assert "这份已经保存过" in answer
-    assert "看过最新情况" not in answer, "a reload would lose the text"
-    assert 'href="/suggestions"' in answer
-    assert (longer_text in answer) is not htmx, "without scripts the page is gone, and shows what was typed"
-    assert "form-saved-before" in answer.response.headers["HX-Trigger"]
+    response = person.submit(page, NEW, text=longer_text, form_key=key, version="", htmx=htmx, status=409)
+    assert "这份已经保存过" in response
+    assert "看过最新情况" not in response, "a reload would lose the text"
+    assert 'href="/suggestions"' in response
+    assert (longer_text in response) is not htmx, "without scripts the page is gone, and shows what was typed"
+    assert "form-saved-before" in response.response.headers["HX-Trigger"]
     assert count_stored() == 1
 
 

@@ -1,4 +1,4 @@
-"""A page that heard no answer sends again: its own earlier attempt is nobody else's change, and later text counts."""
+"""A page that heard no response sends again: its own earlier attempt is nobody else's change, and later text counts."""
 
 import pytest
 
@@ -20,7 +20,7 @@ def item(in_db, record):
 
 @pytest.fixture
 def writer(visitor, record):
-    """`writer("feng")(part, number, **fields)` sends that attempt of a form, from a page that never hears an answer."""
+    """`writer("feng")(part, number, **fields)` sends that attempt of a form, from a page that gets no response."""
 
     def make(login):
         person = visitor(login)

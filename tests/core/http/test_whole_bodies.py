@@ -48,7 +48,7 @@ def test_chunked_post_without_content_length_is_refused(app):
 
 
 def post(port: int, person: Visitor, keep: float = 1.0, is_chunked: bool = False) -> str:
-    """Send this share of a suggestion and close our side; the server's answer, if there was anybody to hear it."""
+    """Send this share of a suggestion and close our side; the server's response, if there was anybody to hear it."""
     token = person.token()
     body = urlencode({"page": "/", "text": TEXT}).encode()
     cookie = "; ".join(f"{cookie_row.key}={cookie_row.value}" for cookie_row in person.client._cookies.values())

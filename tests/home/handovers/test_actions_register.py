@@ -102,8 +102,8 @@ def test_transfer_opens_the_handover_form_only_if_the_member_has_a_role_to_hand_
     with in_db:
         task_given("东一", owner=name)
         path, to_id = f"/members/{member(name).id}/transfer", unit(to).id
-    answer = visitor("lin").fill_in(path, to_id=to_id, since=today(), basis="介绍信")
-    assert answer.location.endswith("/handover") is is_opened
+    response = visitor("lin").fill_in(path, to_id=to_id, since=today(), basis="介绍信")
+    assert response.location.endswith("/handover") is is_opened
 
 
 @pytest.mark.parametrize("login", ["lin", "wen"])

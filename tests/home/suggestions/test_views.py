@@ -40,9 +40,9 @@ def test_office_can_answer_a_suggestion_and_its_author_sees_the_answer(visitor):
 
 def test_appearance_settings_are_stored_in_a_cookie(visitor):
     person = visitor()
-    answer = person.post("/appearance", large="1", theme="dark", next="/sign-in", login="zhou")
-    assert answer.location == "/sign-in"
-    assert "Max-Age=31536000" in str(answer.response.headers), "for a year"
+    response = person.post("/appearance", large="1", theme="dark", next="/sign-in", login="zhou")
+    assert response.location == "/sign-in"
+    assert "Max-Age=31536000" in str(response.response.headers), "for a year"
     page = person.open("/sign-in")
     assert ('class="large dark"' in page, 'value="zhou"' in page.html) == (True, True)
     assert person.post("/appearance", large="x", theme="<script>", next="//evil").location == "/"

@@ -55,8 +55,8 @@ def test_photograph_sheet_has_at_most_six_photographs_and_no_duplicates(feng, in
 
 
 def test_htmx_photograph_upload_shows_errors_and_keeps_the_typed_captions(feng):
-    answer = feng.post(PHOTOGRAPHS, True, 201, photo=(BytesIO(photograph()), "合影.jpg"))
-    assert ("hx-preserve" in answer, answer.response.headers["HX-Retarget"]) == (True, "#photographs-sent")
+    response = feng.post(PHOTOGRAPHS, True, 201, photo=(BytesIO(photograph()), "合影.jpg"))
+    assert ("hx-preserve" in response, response.response.headers["HX-Retarget"]) == (True, "#photographs-sent")
     assert "讲稿.pdf：" in feng.post(PHOTOGRAPHS, True, 422, photo=(BytesIO(pdf()), "讲稿.pdf"))
     assert "请先选照片" in feng.post(PHOTOGRAPHS, True, 422)
     assert "请先选照片" not in feng.open(MINUTES)
@@ -116,7 +116,7 @@ def test_caption_that_two_pages_changed_is_refused_with_both_texts(feng):
     feng.submit(old_page, WORDS, status=303, **{"words-1": "会场"})
 
 
-def test_caption_can_be_changed_and_emptied_after_lost_answers(feng):
+def test_caption_can_be_changed_and_emptied_after_lost_responses(feng):
     add(feng, "red")
     fields = feng.open(MINUTES).form(WORDS)["fields"]
     for attempt, caption in enumerate(("会", "会场", ""), 1):

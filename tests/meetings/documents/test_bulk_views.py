@@ -24,10 +24,10 @@ def test_bulk_confirmation_skips_a_changed_record_and_shows_it_again(visitor, ho
     page = hebo.fill_in("/meetings", MANY, status=200, act="confirm", chosen=keys)
     assert re.search("甲会.*赞成 3 票.*乙会.*丙会.*同意修缮方案", page.words)
     in_db(lambda: setattr(loaded(keys[2]).sitting.items[-1], "decision", "不同意。"))
-    answer = hebo.submit(page, f"{MANY}/confirmation", status=200, chosen=keys)
+    response = hebo.submit(page, f"{MANY}/confirmation", status=200, chosen=keys)
     assert states(keys) == [MeetingState.FINAL, MeetingState.FINAL, MeetingState.AWAITING]
-    assert all(words in answer for words in ("已确认 2 份记录", "这份记录又改过", "不同意。"))
-    hebo.submit(answer, f"{MANY}/confirmation", status=303)
+    assert all(words in response for words in ("已确认 2 份记录", "这份记录又改过", "不同意。"))
+    hebo.submit(response, f"{MANY}/confirmation", status=303)
     assert 'value="confirm"' not in hebo.open("/meetings")
     assert in_db(lambda: loaded(keys[0]).versions[0].confirmation.name) == "CHAIR"
 
@@ -36,10 +36,10 @@ def test_bulk_archive_skips_a_draft_and_archives_the_rest(visitor, hold, states)
     keys = [hold(ready, "东一", title="没定稿的"), hold(finalised, "东一", title="定稿的")]
     feng = visitor("feng")
     page = feng.fill_in("/meetings", MANY, status=200, act="archive", chosen=keys)
-    answer = feng.submit(page, f"{MANY}/archive", status=200, chosen=keys)
-    assert "这份记录是“草稿”，“已定稿”的才能归档。" in answer
-    assert all(words in answer for words in ("已归档 1 份记录", "撤回归档"))
-    assert [f"seen-{key}" in answer for key in keys] == [True, False]
+    response = feng.submit(page, f"{MANY}/archive", status=200, chosen=keys)
+    assert "这份记录是“草稿”，“已定稿”的才能归档。" in response
+    assert all(words in response for words in ("已归档 1 份记录", "撤回归档"))
+    assert [f"seen-{key}" in response for key in keys] == [True, False]
     assert states(keys) == [MeetingState.DRAFT, MeetingState.ARCHIVED]
 
 

@@ -31,8 +31,8 @@ def test_moving_a_record_to_another_unit_keeps_its_text_and_replaces_the_roll(vi
     assert "可以换单位" in wen.open(f"/meetings/{key}/minutes")
     form = wen.open(f"/meetings/{key}/unit")
     assert form.document.texts["option"] == ["请选择", "东一", "第一小组", "第二小组", "东二"]
-    answer = wen.submit(form, f"/meetings/{key}/unit", unit_id=unit_id(in_db, "东一"))
-    shown = wen.open(answer.location)
+    response = wen.submit(form, f"/meetings/{key}/unit", unit_id=unit_id(in_db, "东一"))
+    shown = wen.open(response.location)
     assert ("已改为东一的记录。名册去掉" in shown, "可以换单位" in shown) == (True, False)
     with in_db:
         meeting = loaded(key)

@@ -1,4 +1,4 @@
-"""Figures are typed, answered with a sentence, and refused in place."""
+"""Figures are typed, acknowledged with a sentence, and refused in place."""
 
 from tests.meetings.editor.vote_pages import EDIT, fields_of, take, url
 from tests.meetings.helpers import loaded
@@ -13,12 +13,12 @@ def test_vote_time_is_required_once_somebody_arrived_late(feng, in_db):
     with in_db:
         line_of(loaded(1), "何炳坤").arrived_minute = 20 * 60 + 10
     assert "暂缓、对应议题" in feng.open(url()), "the time is not folded away with them"
-    answer = take(feng, status=422, dissent="李某：路太窄")
+    response = take(feng, status=422, dissent="李某：路太窄")
     for words in ("表决时间：何炳坤 20:10 到，请填写表决时间", "请填写赞成票数", "李某：路太窄"):
-        assert words in answer, "all that is missing is said at once"
+        assert words in response, "all that is missing is said at once"
     assert "应到有表决权 9 人，实到 8 人" in take(feng, status=422, minute="20:05")
-    answer = feng.submit(answer, url(), method="hands", in_favour=7, against=1, minute="20:05")
-    assert answer.location == "/meetings/1/minutes#votes"
+    response = feng.submit(response, url(), method="hands", in_favour=7, against=1, minute="20:05")
+    assert response.location == "/meetings/1/minutes#votes"
     page = feng.open("/meetings/1")
     for words in (
         "已记录表决",

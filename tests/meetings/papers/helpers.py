@@ -64,21 +64,21 @@ def words_of(content: bytes) -> str:
     return "\n".join(header + found)
 
 
-def name_of(answer) -> str:
+def name_of(response) -> str:
     """Return the name of a downloaded file."""
-    return unquote(answer.headers["Content-Disposition"].rpartition("'")[2])
+    return unquote(response.headers["Content-Disposition"].rpartition("'")[2])
 
 
-def rows_in(answer):
+def rows_in(response):
     """Return the filled rows of the first sheet below its title and headers."""
-    book = load_workbook(io.BytesIO(answer.data))
+    book = load_workbook(io.BytesIO(response.data))
     return [list(row) for row in book.active.iter_rows(min_row=3, values_only=True) if any(row)]
 
 
-def sheets_in(answer, year):
+def sheets_in(response, year):
     """Return all sheets of a workbook, with one line for each row. The year is written YEAR, and the present day TODAY."""
     lines = []
-    for sheet in load_workbook(io.BytesIO(answer.data)):
+    for sheet in load_workbook(io.BytesIO(response.data)):
         lines.append(f"# {sheet.title}")
         lines += [
             "|".join("" if cell is None else str(cell) for cell in row).rstrip("|") for row in sheet.values if any(row)

@@ -73,9 +73,9 @@ def test_documents_page_of_a_meeting_has_a_working_link_to_every_document(visito
     page, documents = feng.open(url), []
     for link in dict.fromkeys(a["href"] for a in page.document.all("a") if a["href"].startswith(f"{url}/")):
         if link.endswith(".docx"):
-            answer = feng.client.get(link)
-            title = words_of(answer.data).split()[0]
-            documents.append(f"{link} {name_of(answer)}: {title}".replace(f" 十一月党员大会 东一 {DAY}", "…"))
+            response = feng.client.get(link)
+            title = words_of(response.data).split()[0]
+            documents.append(f"{link} {name_of(response)}: {title}".replace(f" 十一月党员大会 东一 {DAY}", "…"))
         else:
             documents.append(f"{link} {feng.open(link).document.text('h1')}")
     assert (
@@ -150,8 +150,8 @@ def test_criticism_is_printed_only_in_the_full_record_for_authorised_readers(vis
         asked = visitor(login)
         assert ("先修屋顶" in asked.open(f"/meetings/{key}/documents/print")) is reads
         for file in ("documents", "versions/1"):
-            answer = asked.client.get(f"/meetings/{key}/{file}/record.docx")
-            assert ("先修屋顶" in words_of(answer.data)) is reads, file
+            response = asked.client.get(f"/meetings/{key}/{file}/record.docx")
+            assert ("先修屋顶" in words_of(response.data)) is reads, file
         for passed_on in ("", "/minutes"):
             page = asked.open(f"/meetings/{key}/documents{passed_on}")
             assert ("先修屋顶" in page, "十二月动工" in page) == (False, False), passed_on

@@ -42,9 +42,9 @@ def test_accepting_a_proposal_refreshes_tasks_but_not_the_autosaving_forms(visit
     begin("东一", headings=[MINUTES])
     feng = visitor("feng")
     (task,) = write(feng, "停车线由罗耀祥负责重画。")
-    answer = feng.fill_in(PAGE, task, htmx=True, status=200, act="take")
-    assert swap_of(answer) == "#proposals outerHTML"
-    assert ('id="tasks"' in answer, 'id="facts"' in answer, "saves-itself" in answer) == (True, False, False)
+    response = feng.fill_in(PAGE, task, htmx=True, status=200, act="take")
+    assert swap_of(response) == "#proposals outerHTML"
+    assert ('id="tasks"' in response, 'id="facts"' in response, "saves-itself" in response) == (True, False, False)
 
 
 def test_refusal_of_an_entered_vote_or_task_says_that_it_came_too_late(visitor, begin, in_db):

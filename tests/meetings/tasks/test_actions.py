@@ -41,8 +41,8 @@ def test_task_owners_are_matched_to_the_roll_and_unknown_names_are_reported(visi
     page = feng.open(url)
     held = ago(3)
     assert "期限不能早于" in feng.submit(page, url, status=422, text="量路", owner_name="甲", due_on="2020-1-1")
-    answer = feng.submit(page, url, status=303, text="量路", owner_name="甲/何炳坤", due_on=str(held))
-    shown = feng.open(answer.location)
+    response = feng.submit(page, url, status=303, text="量路", owner_name="甲/何炳坤", due_on=str(held))
+    shown = feng.open(response.location)
     assert all(words in shown for words in ("没有对上“甲”", "何炳坤：量路"))
     assert in_db(lambda: logged("task.given")) == [f"冯月好交办任务 量路：甲/何炳坤，期限 {day(held)}"]
     assert in_db(lambda: (one(Task).item_id, one(TaskOwner).member_id) == (1, member("何炳坤").id))
@@ -135,8 +135,8 @@ def test_task_can_be_postponed_with_a_reason(visitor, given, in_db):
 def test_a_task_is_closed_with_one_press_at_the_next_meeting(visitor, given, in_db, begin):
     feng, held = visitor("feng"), ago(1)
     later = begin(day=held)
-    answer = feng.fill_in(f"/meetings/{later}/minutes", f"/tasks/{given}/closing")
-    assert answer.location.startswith(f"/meetings/{later}/minutes")
+    response = feng.fill_in(f"/meetings/{later}/minutes", f"/tasks/{given}/closing")
+    assert response.location.startswith(f"/meetings/{later}/minutes")
     assert in_db(lambda: one(Task).closed_on) == held
 
 

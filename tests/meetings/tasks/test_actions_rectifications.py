@@ -120,10 +120,10 @@ def test_yearly_rectification_list_omits_problems_from_void_records(visitor, in_
     feng = visitor("feng")
     assert "没有写明问题的任务" in feng.open(f"{url}?year={year + 1}")
     assert f"{url}.xlsx?year={year}" in feng.open(f"{url}?year={year}")
-    answer = feng.client.get(f"{url}.xlsx?year={year}")
-    assert name_of(answer) == f"整改清单 东一 {year}年.xlsx"
+    response = feng.client.get(f"{url}.xlsx?year={year}")
+    assert name_of(response) == f"整改清单 东一 {year}年.xlsx"
     assert (
-        sheets_in(answer, year)
+        sheets_in(response, year)
         == """\
 # 整改清单
 中共西樵镇樵东村东一经济社支部委员会YEAR年度整改清单

@@ -28,8 +28,8 @@ def test_concurrent_assessment_edit_shows_both_versions_to_choose_from(visitor, 
     feng.fill_in(URL, excellent_2="3", basic_5="1")
     page = feng.open(URL)
     visitor("wen").fill_in(URL, grade_2="excellent")
-    answer = feng.submit(page, URL, status=409, basic_3="1")
-    assert versions(answer) == ["优秀 3", "优秀 3；评定为优秀", "基本合格 1", "没有登记"]
-    assert 'href="#excellent_3"' in answer
-    feng.submit(answer, URL, status=303)
+    response = feng.submit(page, URL, status=409, basic_3="1")
+    assert versions(response) == ["优秀 3", "优秀 3；评定为优秀", "基本合格 1", "没有登记"]
+    assert 'href="#excellent_3"' in response
+    feng.submit(response, URL, status=303)
     assert in_db(lambda: [row.summary_text for row in loaded(1).assessments]) == ["优秀 3", "基本合格 1", "基本合格 1"]

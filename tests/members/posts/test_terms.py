@@ -59,9 +59,9 @@ def test_refused_term_form_keeps_its_input_and_saves_nothing(visitor, stored):
         ({"committee_member": "麦小苗"}, "预备党员没有表决权"),
         ({"began_on": "2026-3-1"}, "当选日期应在上一届"),
     ]:
-        answer = send_term(person, status=422, publicity_officer="郭美玲", **names)
-        assert sentence in answer, names
-        assert answer.form(PATH)["fields"]["publicity_officer"] == "郭美玲", names
+        response = send_term(person, status=422, publicity_officer="郭美玲", **names)
+        assert sentence in response, names
+        assert response.form(PATH)["fields"]["publicity_officer"] == "郭美玲", names
     assert committee(stored, today()) == old_committee
     assert len(stored(select(Term).where(Term.unit_id == BRANCH))) == 1
 

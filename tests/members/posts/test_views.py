@@ -67,8 +67,8 @@ def test_dismissal_of_a_secretary_and_appointment_of_the_successor_can_be_undone
 
 def test_post_form_requires_a_post_kind_and_a_member_of_the_unit(visitor):
     person = visitor("lin")
-    answer = take(person, status=422, member_id="", kind="")
-    assert ("党员：请选择。" in answer, "职务：请选择。" in answer) == (True, True)
+    response = take(person, status=422, member_id="", kind="")
+    assert ("党员：请选择。" in response, "职务：请选择。" in response) == (True, True)
     for key in (ELSEWHERE, 99999999999):
         take(visitor("feng"), status=422, member_id=str(key))
 
@@ -85,9 +85,9 @@ def test_post_form_starts_with_a_search_if_there_are_many_members(visitor, store
     assert "没有找到姓名里有“没有这人”" in person.open(f"{path}?words=没有这人")
     values = {"kind": "deputy_secretary", "member_id": str(HEBO), "basis": "批复"}
     action = f"{path}?words=hebing"
-    answer = person.submit(result, action, since="2100-1-1", status=422, **values)
-    assert answer.form(action)["fields"]["member_id"] == str(HEBO)
-    person.submit(answer, action, since="2026-3-1", status=303)
+    response = person.submit(result, action, since="2100-1-1", status=422, **values)
+    assert response.form(action)["fields"]["member_id"] == str(HEBO)
+    person.submit(response, action, since="2026-3-1", status=303)
     (post,) = stored(select(Post).filter_by(unit_id=VILLAGE, kind="deputy_secretary"))
     assert (post.member_id, post.since, post.basis) == (HEBO, date(2026, 3, 1), "批复")
 

@@ -33,8 +33,8 @@ def test_ticked_members_join_a_group_from_the_chosen_date(visitor, in_db):
 def test_group_form_of_a_branch_requires_choosing_a_group(visitor, in_db):
     feng, path = visitor("feng"), f"/units/{BRANCH}/group"
     second, mei = in_db(lambda: (unit("第二小组").id, member("郭美玲").id))
-    answer = feng.fill_in(path, people=[], since="今天", status=422)
-    assert ("请勾选要编入的党员。" in answer, "请选择党小组。" in answer) == (True, True)
+    response = feng.fill_in(path, people=[], since="今天", status=422)
+    assert ("请勾选要编入的党员。" in response, "请选择党小组。" in response) == (True, True)
     feng.fill_in(path, people=[mei], group_id=second, since="今天")
     assert in_db(lambda: member("郭美玲").group_id) == second
     for key in (5, VILLAGE):  # 东二 has no groups
@@ -43,8 +43,8 @@ def test_group_form_of_a_branch_requires_choosing_a_group(visitor, in_db):
 
 def test_group_assignment_can_be_undone_by_the_link_shown_after_saving(visitor, in_db):
     feng = visitor("feng")
-    answer = feng.fill_in(f"/units/{GROUP}/group", people=[HEBO])
-    (undo,) = re.findall('<a href="([^"]+)">撤回编组</a>', feng.open(answer.location).html)
+    response = feng.fill_in(f"/units/{GROUP}/group", people=[HEBO])
+    (undo,) = re.findall('<a href="([^"]+)">撤回编组</a>', feng.open(response.location).html)
     feng.fill_in(undo)
     assert in_db(lambda: member("何炳坤").group_id) == GROUP + 1
 

@@ -42,11 +42,11 @@ def test_each_fact_kind_has_a_form_that_validates_empty_input(visitor):
             person.open(path, status=404)
             continue
         assert choice.count(f'{path}"') == (kind.value not in ("joined", "confirmed", "probation_extended")), kind
-        answer = person.fill_in(path, status=422)
-        assert "请填写日期。" in answer, kind
-        assert ("属于哪一种：请选择。" in answer) is (kind is FactKind.LEFT_OUT), kind
-        assert ("请填写延长到哪天。" in answer) is (kind is FactKind.PROBATION_EXTENDED), kind
-        fields = answer.form(path)["fields"]
+        response = person.fill_in(path, status=422)
+        assert "请填写日期。" in response, kind
+        assert ("属于哪一种：请选择。" in response) is (kind is FactKind.LEFT_OUT), kind
+        assert ("请填写延长到哪天。" in response) is (kind is FactKind.PROBATION_EXTENDED), kind
+        fields = response.form(path)["fields"]
         assert ("until" in fields) is (kind.value not in ("joined", "confirmed", "died", "left_party")), kind
         assert ("consent_on" in fields) is (kind in DECIDED[1:]), kind
 
@@ -144,9 +144,9 @@ def test_early_confirmation_is_saved_only_after_the_user_ticks_the_checkbox(visi
     page = person.open(path)
     assert [page.form(path)["fields"][name] for name in ("since", "consent_on")] == ["", ""]
     assert path in person.open(f"/members/{key}/facts/new").html
-    answer = person.submit(page, path, since=today(), basis="批复", status=422)
-    assert f"黄示例的预备期到{words_of(later(joined, years=1))}才满。" in answer
-    person.submit(answer, path, is_sure="y", status=303)
+    response = person.submit(page, path, since=today(), basis="批复", status=422)
+    assert f"黄示例的预备期到{words_of(later(joined, years=1))}才满。" in response
+    person.submit(response, path, is_sure="y", status=303)
     assert [fact.consent_on for fact in stored(of_kind("confirmed", key))] == [today()]
     assert "转正日期早了，请核对。" in person.open(f"/members/{key}")
 
@@ -156,8 +156,8 @@ def test_probation_can_be_extended_only_once_and_by_six_to_twelve_months(visitor
     person, path = visitor("lin"), f"/members/{key}/facts/new/probation_extended"
     page, values = person.open(path), {"since": "2026-10-10", "basis": "支部大会决议"}
     for until in ("2027-10-11", "2027-4-8"):
-        answer = person.submit(page, path, until=until, status=422, **values)
-        assert "预备期只能延长半年到一年，到2027年4月9日至2027年10月10日之间。" in answer, until
+        response = person.submit(page, path, until=until, status=422, **values)
+        assert "预备期只能延长半年到一年，到2027年4月9日至2027年10月10日之间。" in response, until
     person.submit(page, path, until="2027-4-9", status=303, **values)
     assert "只能延长一次" in person.submit(page, path, until="2027-10-10", status=422, **values)
     correcting = f"/members/{key}/facts/{fact_id(stored, 'probation_extended', key)}/correct"
@@ -174,8 +174,8 @@ def test_member_page_shows_when_the_member_has_no_vote(visitor, in_db, stored):
 
 @pytest.mark.parametrize("change", ["facts/new/disciplinary_probation", "facts/new/suspended", "transfer"])
 def test_disciplining_or_transferring_a_secretary_opens_the_handover(lin, change):
-    answer = lin.fill_in(f"/members/1/{change}", since=ago(1), basis="决定", to_id=OTHER)
-    assert "handover" in answer.location
+    response = lin.fill_in(f"/members/1/{change}", since=ago(1), basis="决定", to_id=OTHER)
+    assert "handover" in response.location
 
 
 def test_quorum_exemption_stores_the_dates_of_both_approvals(visitor, stored):
@@ -186,10 +186,10 @@ def test_quorum_exemption_stores_the_dates_of_both_approvals(visitor, stored):
         "left_out_scope": LeftOutScope.EVERY_MEETING.value,
         "basis": "家属申请",
     }
-    answer = person.fill_in(path, consent_on=ago(-1), status=422, **values)
-    assert "不能在今天以后" in answer
-    person.submit(answer, path, consent_on=ago(0), approval_on=ago(-1), status=422)
-    person.submit(answer, path, consent_on="2026-4-12", approval_on="2026.4.13", status=303)
+    response = person.fill_in(path, consent_on=ago(-1), status=422, **values)
+    assert "不能在今天以后" in response
+    person.submit(response, path, consent_on=ago(0), approval_on=ago(-1), status=422)
+    person.submit(response, path, consent_on="2026-4-12", approval_on="2026.4.13", status=303)
     assert "自理（所有党员大会）" in person.open(OF_HEBO)
     assert "家属申请；上级同意：2026年4月12日；党员大会通过：2026年4月13日" in person.open(OF_HEBO)
     person.fill_in(f"{OF_HEBO}/facts/{fact_id(stored, 'left_out')}/correct", until="2026-9-1", reason="好转")
@@ -227,21 +227,21 @@ def test_receiving_branch_can_withdraw_a_wrong_transfer(visitor, stored):
     feng.fill_in(TRANSFER, to_id=OTHER, **values)
     feng.open(f"/members/{SHUGEN}", status=404)
     jie = visitor("jie")
-    second_answer = jie.fill_in(TRANSFER, status=422, to_id=BRANCH, **values)
-    assert "请在“经历”里撤回" in second_answer, "no second move on one day"
-    answer = jie.fill_in(
+    second_response = jie.fill_in(TRANSFER, status=422, to_id=BRANCH, **values)
+    assert "请在“经历”里撤回" in second_response, "no second move on one day"
+    response = jie.fill_in(
         f"/members/{SHUGEN}/facts/{fact_id(stored, 'affiliation', SHUGEN)}/withdraw", reason="选错了人"
     )
     assert (stored_member(stored, SHUGEN).branch_id, stored_member(stored, SHUGEN).is_present) == (BRANCH, True)
-    jie.open(answer.location)
+    jie.open(response.location)
 
 
 @pytest.mark.parametrize("to", [{"to_id": OTHER}, {"to_id": "0", "destination": "乐从镇"}])
 def test_member_transfer_can_be_undone_by_the_link_shown_after_saving(visitor, stored, to):
     feng = visitor("feng")
     old_group_id = stored_member(stored, HEBO).group_id
-    answer = feng.fill_in(f"{OF_HEBO}/transfer", since=today(), basis="介绍信", **to)
-    (undo,) = re.findall('<a href="([^"]+)">撤回转接</a>', feng.open(answer.location).html)
+    response = feng.fill_in(f"{OF_HEBO}/transfer", since=today(), basis="介绍信", **to)
+    (undo,) = re.findall('<a href="([^"]+)">撤回转接</a>', feng.open(response.location).html)
     feng.fill_in(undo)
     assert stored(select(Account.unit_id).where(Account.member_id == HEBO)) == [BRANCH]
     restored = stored_member(stored, HEBO)
@@ -253,8 +253,8 @@ def test_only_joining_and_confirmation_ask_whether_two_figures_are_a_year(visito
     question = "是2012年5月，还是12月5日？"
     correction = f"{OF_HEBO}/facts/{fact_id(stored, FactKind.JOINED)}/correct"
     for path in (f"{OF_HEBO}/facts/new/joined", f"{OF_HEBO}/facts/new/confirmed", correction):
-        answer = office.fill_in(path, status=422, since="12.5", basis="档案", reason="写错了")
-        assert question in answer, path
-        assert answer.form(path)["fields"]["since"] == "12.5"
+        response = office.fill_in(path, status=422, since="12.5", basis="档案", reason="写错了")
+        assert question in response, path
+        assert response.form(path)["fields"]["since"] == "12.5"
     office.fill_in(f"{OF_HEBO}/facts/new/away", since="12.5", basis="本人报告")
     assert [(fact.since.month, fact.since.day) for fact in stored(of_kind(FactKind.AWAY))] == [(12, 5)]

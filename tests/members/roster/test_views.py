@@ -82,8 +82,8 @@ def test_phone_is_masked_and_revealing_it_is_logged_without_the_number(visitor, 
     page = person.open(f"/members/{HEBO}")
     assert PHONE not in page
     assert "138****1014" in page
-    answer = person.submit(page, f"/members/{HEBO}/phone", status=200)
-    assert PHONE in answer
+    response = person.submit(page, f"/members/{HEBO}/phone", status=200)
+    assert PHONE in response
     assert in_db(lambda: log_entries()[-1].act) == "member.phone_read"
     assert not in_db(lambda: [entry for entry in log_entries() if PHONE in entry.details])
     liang = visitor("liang")

@@ -66,8 +66,8 @@ def test_invalid_enrolment_shows_all_errors_and_saves_nothing(visitor, stored):
         ({"note": "身份证44062119900101123X"}, ["本系统不收身份证号，请删去。"]),
         ({"basis": "４４０６２１１９９００１０１１２３４"}, ["本系统不收身份证号，请删去。"]),
     ]:
-        answer = person.submit(page, ENROL, status=422, **{**VALID, **values})
-        assert [sentence for sentence in sentences if sentence not in answer] == [], values
+        response = person.submit(page, ENROL, status=422, **{**VALID, **values})
+        assert [sentence for sentence in sentences if sentence not in response] == [], values
     assert enrolled(stored) == []
     leaving = f"/members/{HEBO}/facts/new/away"
     assert "不收身份证号" in person.fill_in(leaving, since="2026-1-1", basis="440621199001011234", status=422)
@@ -77,10 +77,10 @@ def test_enrolment_asks_about_probation_if_the_confirmation_date_is_overdue(visi
     person, values = visitor("feng"), {"sex": "male", "basis": "介绍信"}
     page = person.open(ENROL)
     for name, joined in (("陆阿金", ""), ("陆阿银", "1990-7-1")):
-        answer = person.submit(page, ENROL, status=422, name=name, joined=joined, **values)
-        assert "预备党员请勾选" in answer
-        assert "不填转正日期" in person.submit(answer, ENROL, status=422, is_probationary="y", confirmed="1991-7")
-        person.submit(answer, ENROL, status=303, is_probationary="y")
+        response = person.submit(page, ENROL, status=422, name=name, joined=joined, **values)
+        assert "预备党员请勾选" in response
+        assert "不填转正日期" in person.submit(response, ENROL, status=422, is_probationary="y", confirmed="1991-7")
+        person.submit(response, ENROL, status=303, is_probationary="y")
         (new_member,) = enrolled(stored, name)
         assert new_member.standing is Standing.PROBATIONARY
         assert ("按预备党员算，没有表决权" in person.open(f"/members/{new_member.id}")) is (joined == "")

@@ -31,7 +31,7 @@ def upload() -> Response:
 @bp.get("/worker.js")
 @public
 def worker() -> Response:
-    """Send a service worker that removes the one of earlier releases. Phones also ask here if the server answers."""
+    """Send a service worker that removes the one of earlier releases. Phones also ask here if the server responds."""
     response = make_response(current_app.extensions["assets"]["worker.js"])
     response.mimetype = "text/javascript"
     response.headers["Service-Worker-Allowed"] = f"{request.script_root}/sheets"

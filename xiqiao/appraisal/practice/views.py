@@ -54,7 +54,7 @@ def readings(round_id: int) -> Response:
 
 
 def _judge_and_sample(sample_id: int) -> tuple[Judge, Sample]:
-    """Return the signed-in judge and a complete sample of their round, or answer 404."""
+    """Return the signed-in judge and a complete sample of their round, or abort with 404."""
     person = require_user()  # ask for a sign-in before a 404 can reveal which ids exist
     sample = one_or_404(ready_samples(), sample_id)
     judge = own_judge(sample.round, person.id) or abort(404)

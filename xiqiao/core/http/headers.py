@@ -20,7 +20,7 @@ CONTENT_POLICY = (
 FILE_POLICY = "default-src 'none'; img-src 'self'; style-src 'none'; sandbox"
 #: Headers of every response.
 HEADERS = {
-    "X-Xiqiao": "1",  # tells our answers from those of a proxy (17-responses.js)
+    "X-Xiqiao": "1",  # tells our responses from those of a proxy (17-responses.js)
     "X-Content-Type-Options": "nosniff",
     # Other sites learn no URLs; the button 返回 needs the referrer (43-small-buttons.js).
     "Referrer-Policy": "same-origin",

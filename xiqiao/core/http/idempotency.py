@@ -1,9 +1,9 @@
 """Idempotency keys: a form that is submitted twice runs once, and gets the same response.
 
 Every form has a key of its own, whose row is stored in the same transaction as the changes. So people may send a form
-again that got no answer. A refused form leaves no row, nor does an answer that only shows something.
+again that got no response. A refused form leaves no row, nor does a response that only shows something.
 
-A page that edits a record may miss the answer to a save, and send its text again with the old version. The row keeps
+A page that edits a record may miss the response to a save, and send its text again with the old version. The row keeps
 the new version (`set_hidden_value`), so that the person's own save is not taken for a change by somebody else. The page
 numbers its attempts, and one that arrives after a later one is refused. The same holds for all forms of one browser
 tab: a request that its page has given up may still arrive, and must not overwrite a later press.
@@ -98,14 +98,14 @@ def replay_response() -> Response | None:
     if row is None:
         return None
     if row.content_digest == content_digest and row.redirect_url:
-        return _answer_again(row)
+        return _respond_again(row)
     _restore_hidden_values(row)
     if not row.redirect_url or _is_edit_form():
         return None  # the action compares versions itself
     raise SavedBefore(row.redirect_url)
 
 
-def _answer_again(row: AnsweredForm) -> Response:
+def _respond_again(row: AnsweredForm) -> Response:
     """Show the stored messages once more, and redirect to the stored URL."""
     unseen = session.get("_flashes", ())  # the cookie may have arrived without its page
     for kind, sentence in row.messages:
@@ -115,7 +115,7 @@ def _answer_again(row: AnsweredForm) -> Response:
 
 
 def _restore_hidden_values(row: AnsweredForm) -> None:
-    """Make the hidden values of the lost answer available to `missed_hidden_value`.
+    """Make the hidden values of the lost response available to `missed_hidden_value`.
 
     Raises RuleBroken if a later attempt was saved before.
     """
@@ -135,12 +135,12 @@ def _is_edit_form() -> bool:
 
 
 def set_hidden_value(name: str, value: Any) -> None:
-    """Set a hidden field of the page that receives the answer, for its next request."""
+    """Set a hidden field of the page that receives the response, for its next request."""
     g.setdefault("hidden_values", {"attempt": _attempt()})[name] = value
 
 
 def missed_hidden_value(name: str) -> Any:
-    """Return the hidden value that the form would have if its page had got the last answer; else None."""
+    """Return the hidden value that the form would have if its page had got the last response; else None."""
     return g.get("missed_hidden_values", {}).get(name)
 
 

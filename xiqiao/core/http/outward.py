@@ -31,7 +31,7 @@ class OutwardCookies(SecureCookieSessionInterface):
 
 
 def outward_paths(app: Flask) -> list[str]:
-    """Return the paths that the public server always answers."""
+    """Return the paths that the public server always serves."""
     return sorted(route.rule for route in app.url_map.iter_rules() if is_outward_endpoint(app, route.endpoint))
 
 
@@ -56,7 +56,7 @@ def init_outward(app: Flask) -> None:
 
 
 def admit_outward(app: Flask, is_admitted: Callable[[], bool]) -> None:
-    """Let the public server answer the requests for which `is_admitted` returns true."""
+    """Let the public server serve the requests for which `is_admitted` returns true."""
     app.extensions["outward_admissions"].append(is_admitted)
 
 

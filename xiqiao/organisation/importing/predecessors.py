@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from xiqiao.imports.tables.rows import Predecessor, Row
-from xiqiao.imports.tables.texts import ANSWER_FOUND, ANSWER_KEEP_NAME, ANSWER_RENAME
+from xiqiao.imports.tables.texts import ANSWER_ESTABLISH, ANSWER_KEEP_NAME, ANSWER_RENAME
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import states_of
 from xiqiao.organisation.unit_names import PARTY_PREFIX, UnitFinder, normalised_name
@@ -50,7 +50,7 @@ def find_predecessors(
         if _is_short_or_former_name(name, branch, units):
             answer = ANSWER_KEEP_NAME
         elif is_split or absorbed_ids != [branch_id]:
-            answer = ANSWER_FOUND
+            answer = ANSWER_ESTABLISH
         else:
             answer = ANSWER_RENAME
         predecessors[name] = branch, Predecessor(branch.name, origins[name][branch_id], likely_answer=answer)
