@@ -25,5 +25,5 @@ def test_series_keeps_its_days_and_station_after_a_change_of_kind(visitor, repea
     assert own_halls(events_of(series)) == halls
 
 
-def test_founding_page_says_that_a_functional_branch_joins_no_series(visitor):
+def test_page_to_establish_a_unit_says_that_a_functional_branch_joins_no_series(visitor):
     assert "以后的活动。功能型党支部除外。" in visitor("zhou").open("/units/1/units/new")

@@ -78,7 +78,7 @@ def test_link_to_an_event_blocks_the_roll_back_of_a_register(lin, in_db):
     lin.fill_in(f"{path}/roll-back", status=303)
 
 
-def test_brand_or_phone_of_a_founded_unit_blocks_the_roll_back(lin, in_db):
+def test_brand_or_phone_of_an_established_unit_blocks_the_roll_back(lin, in_db):
     path = bring(lin, roster("万秀珍 樵东村东九经济社党支部"))
     key = in_db(lambda: unit("东九").id)
     for form, field, text, label in (

@@ -1,4 +1,4 @@
-"""Helpers that found, change, move and end units with one line each."""
+"""Helpers that establish, change, move and end units with one line each."""
 
 from sqlalchemy import update
 

@@ -7,8 +7,8 @@ from xiqiao.organisation.models import Unit, UnitForm, UnitKind
 TABLE = """
                           chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
 read_network              o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
-found_below@village       .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
-found_below@branch        .    o   o    .  .   .   .     .  .     o   .   o    .  .    .
+establish_below@village   .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
+establish_below@branch    .    o   o    .  .   .   .     .  .     o   .   o    .  .    .
 keep_unit@village         .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 keep_unit@branch          .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 keep_unit@group           .    o   o    .  .   .   .     .  .     o   .   o    .  .    .

@@ -1,4 +1,4 @@
-"""The pages on which the office keeps the network: found, change, move, dissolve, merge, elect."""
+"""The pages on which the office keeps the network: establish, change, move, dissolve, merge, elect."""
 
 from datetime import timedelta
 

@@ -85,11 +85,11 @@ def later_unit_ids(year: int) -> frozenset[int]:
 
     Their states cannot tell: those of a unit that was entered without a 成立日期 reach back for ever.
     """
-    return _ids_founded_after(date(year, 12, 31)) if year < today().year else frozenset()
+    return _ids_established_after(date(year, 12, 31)) if year < today().year else frozenset()
 
 
 @cached(Unit, Fact, Meeting)
-def _ids_founded_after(day: date) -> frozenset[int]:
+def _ids_established_after(day: date) -> frozenset[int]:
     was_town_in_use = select(Unit.id).where(Unit.enabled_on <= day).correlate(None).exists()
     is_undated = Unit.founded_on.is_(None) & Unit.form.in_((*BRANCH_FORMS, UnitForm.GROUP))
     unit_ids = select(Unit.id).where(

@@ -7,7 +7,7 @@ from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitKind, why_not_bel
 
 by_roles("read_network", "查看三级党建网络（单位、职务）：所有登录人员。")
 by_unit(
-    "found_below",
+    "establish_below",
     "设立下级单位：党建办；党支部下的党小组也可由本支部的书记、文书设立。",
     refusal="单位由党建办设立，党小组也可由本支部设立。",
     roles=BRANCH,
@@ -33,8 +33,8 @@ by_unit(
 by_roles("import_units", "批量导入单位：党建办。", roles=OFFICE, refusal="单位由党建办导入。")
 
 
-def kinds_to_found(person: Person, parent: Unit) -> list[UnitKind]:
-    """Return the kinds of units that this person may found below the parent: a branch founds only groups.
+def kinds_to_establish(person: Person, parent: Unit) -> list[UnitKind]:
+    """Return the kinds of units that this person may establish below the parent: a branch establishes only groups.
 
     Raises RuleBroken if there is none.
     """

@@ -1,4 +1,4 @@
-"""Hooks by which other features take part when a unit is founded, ends, merges or becomes 功能型."""
+"""Hooks by which other features take part when a unit is established, ends, merges or becomes 功能型."""
 
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext
@@ -38,7 +38,7 @@ class UnitHooks:
         return False
 
     def follow_tree(self, by: Person | None) -> None:
-        """Adapt the feature's rows after units were founded, changed, moved or ended."""
+        """Adapt the feature's rows after units were established, changed, moved or ended."""
 
     def new_branches_text(self, parents: Collection[Unit]) -> str:
         """Return a sentence for a preview about what `follow_tree` gives to new branches below these units, or ""."""

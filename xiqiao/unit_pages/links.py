@@ -49,9 +49,9 @@ def _work_buttons(unit: Unit) -> Iterator[Button]:
         if not is_group:
             yield Button("登记换届", url_for("term.begin", unit_id=unit.id))
     has_only_guests = unit.is_functional and unit.form in BRANCH_FORMS  # a 党小组 needs a 组织关系 at its branch
-    if may("found_below", unit) and not (is_group or has_only_guests):
+    if may("establish_below", unit) and not (is_group or has_only_guests):
         label = "设立党小组" if unit.form in BRANCH_FORMS else "设立下级单位"
-        yield Button(label, url_for("unit.found", unit_id=unit.id))
+        yield Button(label, url_for("unit.establish", unit_id=unit.id))
 
 
 def _change_buttons(unit: Unit) -> Iterator[Button]:

@@ -87,7 +87,7 @@ def test_background_job_adds_many_imported_branches_to_the_series(office, in_db,
     assert in_db(lambda: party_days("卫生院")) == []
 
 
-def test_branch_gets_party_days_when_founded_and_loses_them_while_dissolved(office, in_db):
+def test_branch_gets_party_days_when_established_and_loses_them_while_dissolved(office, in_db):
     path = f"/units/{in_db(lambda: unit('樵东村').id)}/units/new"
     office.fill_in(path, kind="cooperative_branch", form="branch", name="东九党支部", short_name="东九")
     assert in_db(lambda: has_the_coming_days("东九"))

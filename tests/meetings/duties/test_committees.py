@@ -123,7 +123,7 @@ def test_changed_committee_threshold_applies_from_the_next_month(branch):
     assert committee_days() == "0101-0630"
 
 
-def test_branch_with_a_vacancy_is_advised_to_fill_it_not_to_found_a_committee(visitor, in_db):
+def test_branch_with_a_vacancy_is_advised_to_fill_it_not_to_establish_a_committee(visitor, in_db):
     with in_db:
         bare()
         sit_on_committee("东二")

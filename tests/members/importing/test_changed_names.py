@@ -7,7 +7,7 @@ from tests.imports.staged import answered_page, confirmed_page, uploaded
 from tests.support.cast import member, one, unit
 from tests.support.database import count_of
 from tests.support.days import soon
-from xiqiao.imports.tables.texts import ANSWER_FOUND, ANSWER_KEEP_NAME, ANSWER_RENAME
+from xiqiao.imports.tables.texts import ANSWER_ESTABLISH, ANSWER_KEEP_NAME, ANSWER_RENAME
 from xiqiao.members.importing.matches import IS_OTHER, IS_SAME, MOVE
 from xiqiao.organisation.actions import GROUPS_KEEP_NAMES, create_unit
 from xiqiao.organisation.models import BEGINNING, Unit, UnitKind
@@ -80,7 +80,7 @@ def test_renaming_a_branch_warns_that_its_groups_keep_their_names(lin, in_db, br
         ("恒达纺织有限公司党支部", "恒达纺织股份有限公司党支部"),
     ],
 )
-def test_renaming_founds_no_unit_and_takes_newcomers_in(lin, in_db, old_name, new_name):
+def test_renaming_establishes_no_unit_and_takes_newcomers_in(lin, in_db, old_name, new_name):
     imported(lin, roster(*[old_name] * 3))
     unit_count = in_db(lambda: count_of(Unit))
     imported(lin, roster(*[new_name] * 4))
@@ -92,9 +92,9 @@ def test_proposed_answer_depends_on_where_the_members_go(lin, branch_id):
     cases = {
         "one member leaves": (roster(GARDEN, GARDEN, GARDEN, FIRST), ANSWER_RENAME),
         "abbreviation": (roster(*["枫二支部"] * 4), ANSWER_KEEP_NAME),
-        "split": (roster(GARDEN, GARDEN, GARDEN, LAKE), ANSWER_FOUND),
-        "merger": (roster(*[GARDEN] * 4, first=GARDEN), ANSWER_FOUND),
-        "half of the members": (roster(GARDEN, GARDEN), ANSWER_FOUND),
+        "split": (roster(GARDEN, GARDEN, GARDEN, LAKE), ANSWER_ESTABLISH),
+        "merger": (roster(*[GARDEN] * 4, first=GARDEN), ANSWER_ESTABLISH),
+        "half of the members": (roster(GARDEN, GARDEN), ANSWER_ESTABLISH),
         "the old name is still used": (roster(GARDEN, GARDEN, GARDEN, SECOND), None),
     }
     for case, (content, answer) in cases.items():
@@ -102,9 +102,9 @@ def test_proposed_answer_depends_on_where_the_members_go(lin, branch_id):
         assert lin.open(path).form(f"{path}/answers")["fields"].get("same_0") == answer, case
 
 
-def test_founding_instead_of_renaming_leads_to_the_end_of_the_emptied_branch(lin, in_db, branch_id):
+def test_establishing_instead_of_renaming_leads_to_the_end_of_the_emptied_branch(lin, in_db, branch_id):
     path = uploaded(lin, roster(*[GARDEN] * 4))
-    answered_page(lin, path, same_0=ANSWER_FOUND)
+    answered_page(lin, path, same_0=ANSWER_ESTABLISH)
     answered_page(lin, path, unit_0=MOVE)
     assert f"/units/{branch_id}/end" in confirmed_page(lin, path)
     assert in_db(history) == [(GARDEN, BEGINNING, None)]

@@ -97,7 +97,7 @@ def test_first_members_and_their_groups_move_back_but_not_before_joining(office,
     assert in_db(lambda: starts("莫丽华")) == [LAST_YEAR], "whoever was left out can follow"
 
 
-def test_nobody_moves_before_the_founding_of_the_branch(office, in_db):
+def test_nobody_moves_before_the_establishment_of_the_branch(office, in_db):
     founded_on = date(2026, 5, 1)
     in_db(lambda: change(unit("岩门"), founded_on=founded_on))
     assert "名册日期" not in in_db(refusal)

@@ -1,4 +1,4 @@
-"""编入党小组: a clerk founds a group and ticks who is in it."""
+"""编入党小组: a clerk establishes a group and ticks who is in it."""
 
 import re
 from datetime import date

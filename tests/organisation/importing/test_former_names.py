@@ -24,7 +24,7 @@ def renamed(in_db):
 @pytest.mark.parametrize(
     "rows", ["站点名称 所属单位|河畔党群服务站 大涡党支部", "站点名称 村 所属单位|河畔党群服务站 樵西村 大涡"]
 )
-def test_former_name_proposes_its_unit_and_founds_none(lin, in_db, renamed, rows):
+def test_former_name_proposes_its_unit_and_establishes_none(lin, in_db, renamed, rows):
     path = uploaded(lin, book(rows), "places")
     page = lin.open(path)
     assert f'<option value="{NEW_NAME}">' in page.html

@@ -53,7 +53,7 @@ def test_other_branch_than_the_successor_is_still_listed_with_its_name(lagging_r
     assert f"系统里仍叫“{other_name}”" in answered_page(lin, path, unit_0=other_name)
 
 
-def test_merged_branch_can_be_founded_again(lagging_roster, in_db):
+def test_merged_branch_can_be_established_again(lagging_roster, in_db):
     lin, path = lagging_roster
     assert "不能按“东一”设立" in answered_page(lin, path, parent_0="东一")
     assert "已经并入" not in answered_page(lin, path)

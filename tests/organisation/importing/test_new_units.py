@@ -24,7 +24,7 @@ def lin(visitor):
 
 @pytest.fixture
 def new_units(in_db):
-    """Return a function that lists the units that were founded since the test began."""
+    """Return a function that lists the units that were established since the test began."""
     last_id = in_db(lambda: db.session.scalar(select(func.max(Unit.id))))
 
     def lines():

@@ -12,10 +12,10 @@ from xiqiao.imports.models import Batch
 from xiqiao.imports.tables.rows import NewUnit
 from xiqiao.imports.tables.texts import (
     ANSWER_DECLINE,
-    ANSWER_FOUND,
+    ANSWER_ESTABLISH,
     ANSWER_KEEP_NAME,
     ANSWER_RENAME,
-    founding_question,
+    establishment_question,
     kind_question,
     parent_question,
     renaming_question,
@@ -24,7 +24,7 @@ from xiqiao.imports.tables.texts import (
 _PREDECESSOR_CHOICES = (
     (ANSWER_RENAME, "是同一个支部，改用表里的名称"),
     (ANSWER_KEEP_NAME, "是同一个支部，名称不改"),
-    (ANSWER_FOUND, "是分设或合并出来的，新设"),
+    (ANSWER_ESTABLISH, "是分设或合并出来的，新设"),
 )
 
 
@@ -42,7 +42,7 @@ def new_unit_fields(batch: Batch) -> dict[str, Any]:
             "新设单位的上级", [Length(max=100, message="最多 100 个字。")], default=unit.parent
         )
         fields[f"kind_{number}"] = SelectField("类别", [Optional()], choices=kinds, default="")
-        is_declined = batch.answers_about("units").get(founding_question(unit.question)) == ANSWER_DECLINE
+        is_declined = batch.answers_about("units").get(establishment_question(unit.question)) == ANSWER_DECLINE
         fields[f"without_{number}"] = BooleanField("不设立，这些行先不导", default=is_declined)
         if unit.predecessor:
             fields[f"same_{number}"] = RadioField(
@@ -61,7 +61,7 @@ def new_unit_answers(form: Form, batch: Batch) -> dict[str, str]:
         parent = form[f"parent_{number}"]
         declined = form[f"without_{number}"]
         if parent.raw_data and declined.data != declined.default:
-            answers[founding_question(unit.question)] = ANSWER_DECLINE if declined.data else ""
+            answers[establishment_question(unit.question)] = ANSWER_DECLINE if declined.data else ""
         if not parent.raw_data or form[f"unit_{number}"].data or declined.data:
             continue
         if unit.name != unit.question:  # the name is an earlier answer, which the empty field must not erase
@@ -71,10 +71,10 @@ def new_unit_answers(form: Form, batch: Batch) -> dict[str, str]:
             answers[renaming] = ANSWER_RENAME if same.data == ANSWER_RENAME else ""
             if same.data == ANSWER_KEEP_NAME:
                 answers[unit.question] = unit.predecessor.name
-            if same.data != ANSWER_FOUND:
-                answers[founding_question(unit.question)] = ""
+            if same.data != ANSWER_ESTABLISH:
+                answers[establishment_question(unit.question)] = ""
                 continue
-        answers[founding_question(unit.question)] = ANSWER_FOUND
+        answers[establishment_question(unit.question)] = ANSWER_ESTABLISH
         if parent.data != unit.parent or unit.refusal:
             answers[parent_question(unit.name)] = parent.data or ""
         if (kind := form[f"kind_{number}"].data) or unit.refusal:

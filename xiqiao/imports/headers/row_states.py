@@ -139,7 +139,7 @@ NOT_YET = re.compile(
     rf"|{_CAUSE}?({_LATER}|(会议|活动|本次|已|临时)*{_NOT_HELD})"
     # Places that are closed.
     r"|[装维整]修中|(暂停|暂不|停止|[尚还]?未)(对外)?(开放|使用)"
-    # Units that are being founded.
+    # Units that are being established.
     rf"|筹|筹[备建]中?|正在筹[备建]|[拟待](设立?|成立|组建|建|批复?))\)?{_NOTED}"
 )
 #: Columns of progress, in which 未开始 is a normal value.

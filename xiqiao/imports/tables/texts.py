@@ -14,7 +14,7 @@ ANSWER_READ = "读入"
 ANSWER_SKIP = "不读入"
 #: Answer after which the question is asked for each row.
 ROW_BY_ROW = "各有不同，逐个说明"
-ANSWER_FOUND = "设立"
+ANSWER_ESTABLISH = "设立"
 ANSWER_DECLINE = "不设立"
 ANSWER_RENAME = "改名"
 ANSWER_KEEP_NAME = "名称不改"
@@ -82,7 +82,7 @@ def left_out_key(sheet: str, number: int, title: str) -> str:
 # A batch stores the answers about a unit that it brings along under the following questions. Do not reword them.
 
 
-def founding_question(name: str) -> str:
+def establishment_question(name: str) -> str:
     return f"要一起设立吗：{name}"
 
 

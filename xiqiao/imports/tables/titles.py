@@ -39,7 +39,7 @@ def values_in_titles(titles: Sequence[str], *, sheet: str, file: str, missing: S
     """
     values = dict[str, Value]()
     for column in missing:
-        # A list of places founds the units in this column, and the name of a file is too weak a reason for that.
+        # A list of places establishes the units in this column, and the name of a file is too weak a reason for that.
         unit = _unit_in(titles, sheet=sheet, file="" if column.replaced_by == HIGHER_KEY else file)
         kinds = [kind for name in (*titles, sheet, file) if (kind := kind_in(name, column))]
         if kinds:

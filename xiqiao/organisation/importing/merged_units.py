@@ -45,7 +45,7 @@ class MergedUnits:
         units = self._units.find(name, _has_merged, below=higher_unit).units
         if len({unit.parent_id for unit in units}) != 1:  # none, or namesakes in several villages
             return None
-        unit = max(units, key=lambda unit: unit.id)  # it may have been founded again, and merged again
+        unit = max(units, key=lambda unit: unit.id)  # it may have been established again, and merged again
         successor = successors_of(unit)[-1]
         return Merger(unit.ended_on, successor) if unit.ended_on and successor.ended_on is None else None
 

@@ -42,7 +42,7 @@ def new_branch_sentences(parent_ids: Collection[int]) -> list[str]:
     return [*filter(None, sentences)]
 
 
-def founding_sentences(outcomes: Sequence[RowOutcome]) -> list[str]:
+def establishment_sentences(outcomes: Sequence[RowOutcome]) -> list[str]:
     """Return `new_branch_sentences` for the branches that a roster or a list of places brings along."""
     lineages = (outcome.plan["units"] for outcome in outcomes if "units" in outcome.plan)
     return new_branch_sentences(
@@ -60,7 +60,7 @@ def write_units(plans: Sequence[dict[str, Any]], confirmed: Confirmed) -> tuple[
         return {}, {}
     villages = {plan["id"]: plan for plan in plans if plan["id"] > 0}
     reformed = [_reform(plan, confirmed) for plan in villages.values()]
-    stored_ids = found_units(plans, confirmed)
+    stored_ids = establish_units(plans, confirmed)
     follow_tree(confirmed.by)
     return stored_ids, {"founded": [*stored_ids.values()], "reformed": reformed}
 
@@ -87,7 +87,7 @@ def _reform(plan: dict[str, Any], confirmed: Confirmed) -> dict[str, Any]:
     return {"id": village.id, "old": {key: old[key] for key in new}, "new": new}
 
 
-def found_units(plans: Iterable[dict[str, Any]], confirmed: Confirmed) -> dict[int, int]:
+def establish_units(plans: Iterable[dict[str, Any]], confirmed: Confirmed) -> dict[int, int]:
     """Create the planned units with a negative id, each once, and return their stored ids by their temporary ones.
 
     In `plans`, a parent must come before its children.
@@ -108,7 +108,7 @@ def found_units(plans: Iterable[dict[str, Any]], confirmed: Confirmed) -> dict[i
     return stored_ids
 
 
-def founded_units(traces: Sequence[dict[str, Any]]) -> list[Unit]:
+def established_units(traces: Sequence[dict[str, Any]]) -> list[Unit]:
     """Return the units that an import created, according to its undo data, each before its parent."""
     unit_ids = [unit_id for trace in traces for unit_id in trace.get("founded", ())]
     return [db.session.get_one(Unit, unit_id) for unit_id in sorted(unit_ids, reverse=True)]
@@ -116,7 +116,7 @@ def founded_units(traces: Sequence[dict[str, Any]]) -> list[Unit]:
 
 def removable_units(traces: Sequence[dict[str, Any]]) -> list[Unit]:
     """Return the units that an import created and that its undo removes: all except those with a meeting record."""
-    return [unit for unit in founded_units(traces) if not has_records(unit)]
+    return [unit for unit in established_units(traces) if not has_records(unit)]
 
 
 def _reformed(traces: Sequence[dict[str, Any]]) -> list[tuple[Unit, dict[str, Any]]]:
@@ -124,7 +124,7 @@ def _reformed(traces: Sequence[dict[str, Any]]) -> list[tuple[Unit, dict[str, An
     return [(db.session.get_one(Unit, change["id"]), change) for change in changes]
 
 
-def why_not_unfound(traces: Sequence[dict[str, Any]]) -> list[str]:
+def why_not_undo_establishment(traces: Sequence[dict[str, Any]]) -> list[str]:
     """Return the reasons why the units that an import created or made branches cannot be undone; [] if they can."""
     new_branches = [village for village, _ in _reformed(traces) if village.is_branch and not has_records(village)]
     units = removable_units(traces)
@@ -132,7 +132,7 @@ def why_not_unfound(traces: Sequence[dict[str, Any]]) -> list[str]:
 
 
 def _later_entries(unit: Unit) -> Obstacle | None:
-    """Name what people have entered about a founded unit. Its version cannot tell, since 启用日期 raises it too."""
+    """Name what people have entered about a new unit. Its version cannot tell, since 启用日期 raises it too."""
     entries = {unit.kind.brand_heading: unit.brand, "对外电话": unit.phone}
     labels = "、".join(label for label, text in entries.items() if text)
     return Obstacle(f"{unit.short_name}：导入后填了{labels}，请先清空。", "unit", unit.id) if labels else None
