@@ -38,7 +38,13 @@ def invite(own_day=DAY):
 
 def decide(clerk, path, act="join", guest="东一"):
     own_id = db.session.scalar(select(PAIR.own_id).where(PAIR.unit_id == unit(guest).id))
-    return clerk.open(clerk.post(f"{path}/invitation", act=act, guest=unit(guest).id, own=own_id).location)
+    values = {"act": act, "guest": unit(guest).id, "own": own_id}
+    if act == "decline":
+        forms = (form["fields"] for form in clerk.open(path).document.forms)
+        values = next(
+            fields for fields in forms if (fields.get("act"), fields.get("guest")) == (act, str(unit(guest).id))
+        )
+    return clerk.open(clerk.post(f"{path}/invitation", **values).location)
 
 
 def test_change_leads_to_a_warning_while_a_guest_still_meets_alone(visitor):

@@ -1,9 +1,10 @@
 """Buttons on a page that stayed open while its events changed."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from io import BytesIO
 
 import pytest
+from sqlalchemy import select
 
 from tests.calendar.answers import excuse
 from tests.calendar.helpers import drawn_up, edit, loaded, published, put_off, week_without_holiday
@@ -12,8 +13,9 @@ from tests.support.actions import plan_event
 from tests.support.days import ago
 from xiqiao.calendar.days.texts import near_day_text, short_day
 from xiqiao.calendar.guides.actions import guide_of
-from xiqiao.calendar.models import EventState
+from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import today
+from xiqiao.core.db import db
 
 DAY = week_without_holiday(10)
 LIST = "/calendar/manage"
@@ -30,8 +32,9 @@ def test_changed_draft_is_neither_published_nor_deleted(visitor, act):
     old_page = feng.open(path)
     edit(loaded(event_id), content="慰问老党员")
     assert "情况有变化" in feng.submit(old_page, f"{path}/{act}", status=409)
+    assert "情况有变化" in feng.fill_in(path, f"{path}/{act}", status=409, seen=None)
     assert loaded(event_id).state is EventState.DRAFT
-    feng.submit(old_page, f"{path}/{act}", status=303, seen=None)  # the form of an earlier release
+    feng.fill_in(path, f"{path}/{act}")
 
 
 def test_draft_is_not_deleted_with_an_unseen_attachment_of_a_colleague(visitor):
@@ -119,3 +122,34 @@ def test_whole_list_with_a_later_draft_is_printed_but_not_published(visitor, rep
     published(day=DAY)
     feng.submit(page, LIST, status=303, act="publish", everything="y")
     assert loaded(later_id).state is EventState.PUBLISHED
+
+
+def test_act_without_its_seal_is_refused_once_and_keeps_the_reason(visitor):
+    feng, event_id = visitor("feng"), published(day=DAY).id
+    path = feng.fill_in(LIST, act="cancel", chosen=event_id).location
+    refusal = feng.fill_in(path, status=422, why="别的", reason="修路", seen=None)
+    assert loaded(event_id).state is EventState.PUBLISHED
+    fields = refusal.form(path)["fields"]
+    assert (fields["reason"], fields["seen"]) == ("修路", feng.open(path).form(path)["fields"]["seen"])
+    feng.submit(refusal, path, status=303)
+
+
+def test_ticked_draft_is_not_published_without_its_seal(visitor):
+    event_id = draft_id()
+    visitor("feng").fill_in(LIST, status=409, act="publish", chosen=event_id, **{f"seen-{event_id}": None})
+    assert loaded(event_id).state is EventState.DRAFT
+
+
+@pytest.mark.parametrize("box", ["line", "everything"])
+def test_row_of_a_series_and_whole_list_publish_drafts_that_the_page_does_not_list(visitor, repeat, box):
+    day = date(2030, 3, 5)
+    series = repeat("西樵镇", units=["东一", "东二", "西一"], since=day.replace(day=1), until=date(2030, 4, 30))
+    drafts = db.session.scalars(select(Event).filter_by(series_id=series.id, day=day)).all()
+    for draft in drafts:
+        draft.state, draft.published_at = EventState.DRAFT, None
+    ids = [draft.id for draft in drafts]
+    lin = visitor("lin")
+    page = lin.open(LIST)
+    (listed_id,) = (key for key in ids if f"seen-{key}" in page.form(LIST)["fields"])
+    lin.submit(page, LIST, status=303, act="publish", **{box: listed_id})
+    assert [loaded(key).state for key in ids] == [EventState.PUBLISHED] * 3

@@ -33,6 +33,6 @@ def test_publishing_for_invited_people_does_not_advise_the_chat_group(visitor):
     event = feng.submit(
         page, action, status=303, kinds=1, starts="9:00", audience="invited", invitees="何炳坤"
     ).location
-    feng.post(f"{event}/publication", status=303)
+    feng.fill_in(event, f"{event}/publication")
     page = feng.open(event)
     assert ("通知文字请只发给受邀人员" in page, "复制到微信群" in page) == (True, False)

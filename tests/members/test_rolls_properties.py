@@ -59,10 +59,10 @@ def test_roll_of_a_day_ignores_facts_that_begin_after_it(facts, on, later):
     assert line_of([*no_start, future], on) == line_of(no_start, on)
 
 
-@given(histories, days, moments, any_fact())
-def test_roll_as_known_at_a_given_time_ignores_facts_entered_later(facts, on, known_at, more):
+@given(histories, moments, any_fact())
+def test_register_as_known_at_a_given_time_ignores_facts_entered_later(facts, known_at, more):
     late = replace(more, entered_at=known_at + timedelta(seconds=1), superseded_at=None)
-    assert line_of([*facts, late], on, known_at=known_at) == line_of(facts, on, known_at=known_at)
+    assert known([*facts, late], known_at) == known(facts, known_at)
 
 
 @given(histories, days, any_fact())
@@ -84,10 +84,10 @@ def test_decision_of_a_meeting_changes_no_rights_at_that_meeting(facts, on, kind
     assert (rights[0] or None) == (rights[1] or None)
 
 
-@given(histories, days, moments)
-def test_superseding_a_fact_never_changes_the_roll_as_known_earlier(facts, on, known_at):
+@given(histories, moments)
+def test_superseding_a_fact_never_changes_the_register_as_known_earlier(facts, known_at):
     later = [replace(entry, superseded_at=known_at + timedelta(days=1)) for entry in known(facts, known_at)]
-    assert line_of(later, on, known_at=known_at) == line_of(known(facts, known_at), on, known_at=known_at)
+    assert known(later, known_at) == later
 
 
 @given(histories, days)

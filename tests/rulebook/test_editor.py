@@ -52,10 +52,10 @@ def test_every_choice_is_shown_as_options_with_the_present_one_ticked(visitor, i
         assert ticked(page) == [in_db(lambda rule=rule: rule.kind.show(in_force(rule)))], rule.key
 
 
-def test_choice_accepts_a_posted_label_or_stored_value_and_refuses_other_words(lin, in_db):
+def test_choice_accepts_a_posted_label_and_refuses_other_words(lin, in_db):
     assert "请从这些选项中选一个：姓氏笔画、拼音" in preview_of(lin, NAME_ORDER, 422, value="年龄")
     assert "请选择" in preview_of(lin, NAME_ORDER, 422, value=None)
-    for word in ("拼音", " 拼音\n", "pinyin"):
+    for word in ("拼音", " 拼音\n"):
         preview = preview_of(lin, NAME_ORDER, value=word)
         back = lin.post(path_of(NAME_ORDER, "preview"), value=word, valid_from=str(today()), **PAPERS, back="1")
         assert ticked(back) == ["拼音"], word

@@ -22,7 +22,7 @@ from xiqiao.appraisal.panel.actions import appoint_judge
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.indicators import Gathering
 from xiqiao.appraisal.shared_marks.actions import collect_mark, correct_mark, other_collectors
-from xiqiao.appraisal.shared_marks.system_figures import changed_figures
+from xiqiao.appraisal.shared_marks.system_figures import changed_figures, figures_fingerprint
 from xiqiao.appraisal.sheets.marks import begin_sheet
 from xiqiao.appraisal.sheets.models import SharedMark, SharedOrigin
 from xiqiao.appraisal.sheets.queries import indicators_to_mark, shared_marks
@@ -62,6 +62,7 @@ class TestAFigure:
         assert "系统数据提取以后又有变动：东一服务站。由党建办重新提取" in judge.open(path)
         assert judge.post(f"{path}/figures").status == 403
         page = lin.open(path)
+        assert "请看过再办" in lin.submit(page, f"{path}/figures", status=409, seen=None)
         for _ in range(2):
             lin.submit(page, f"{path}/figures", status=303)
         told = judge.open("/stations/1/collecting")
@@ -84,7 +85,7 @@ class TestAFigure:
         lin = visitor("lin")
         assert "系统数据提取以后又有变动" not in lin.open("/rounds/1/collecting")
         assert "完成率 6/12" in lin.open("/stations/1/collecting")
-        assert lin.post("/rounds/1/collecting/figures").status == 409
+        assert "评分已经结束" in lin.post("/rounds/1/collecting/figures", status=409, seen=figures_fingerprint([]))
 
     def test_concurrent_correction_of_a_figure_shows_both_values(self, figure, visitor):
         lin = visitor("lin")

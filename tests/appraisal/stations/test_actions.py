@@ -12,6 +12,7 @@ from tests.appraisal.rounds.helpers import (
     all_submitted,
     dismissed,
     loaded,
+    loaded_station,
     place_of,
     rubric_made,
     scoring,
@@ -21,6 +22,7 @@ from tests.support.database import count_of
 from xiqiao.appraisal.models import SelfMark, Station, StationState, StationStep
 from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.rounds.blockers import blockers
+from xiqiao.appraisal.stations.versions import application_versions
 from xiqiao.core.db import db
 
 ROUND = "/rounds/1"
@@ -101,6 +103,11 @@ class TestEntering:
         assert in_db(lambda: db.session.scalars(qualified).all()) == ["东二服务站"]
 
 
+def versions(in_db):
+    """Return the `seen` of the list 逐个审核."""
+    return in_db(lambda: application_versions(map(loaded_station, (1, 2))))
+
+
 class TestReviewing:
     def test_village_and_town_can_approve_applications_in_bulk(self, lin, visitor, in_db):
         in_db(lambda: applying("东一", "东二", state=StationState.APPLIED))
@@ -111,7 +118,9 @@ class TestReviewing:
         assert "没有勾选" in liang.post(MOVE_MANY, act="pass")
         assert "请写明理由" in liang.fill_in(ROUND, MOVE_MANY, status=422, act="return")
         assert liang.fill_in(ROUND, MOVE_MANY, chosen="1", everything=None, opinion="齐全").location == ROUND
-        lin.post(MOVE_MANY, act="pass", chosen=["1", "2"], opinion="同意", status=303)
+        lin.fill_in(
+            ROUND, MOVE_MANY, act="pass", chosen=["1", "2"], everything=None, seen=versions(in_db), opinion="同意"
+        )
         steps = select(StationStep.station_id, StationStep.state, StationStep.opinion, StationStep.by_name)
         assert in_db(lambda: db.session.execute(steps.order_by(StationStep.id)).all())[2:] == [
             (1, StationState.REVIEWED, "齐全", "梁彩霞"),
@@ -128,8 +137,8 @@ class TestReviewing:
         liang.fill_in(ROUND, MOVE_MANY, chosen="2", everything=None)
         assert "1 个站点的申报待您审核" in lin.open(ROUND)
         liang.post(MOVE_MANY, act="pass", chosen="2", status=403)
-        lin.post(MOVE_MANY, act="pass", everything="1", status=303)
-        liang.post(MOVE_MANY, act="return", chosen=["1", "2"], opinion="缺面积", status=303)
+        lin.fill_in(ROUND, MOVE_MANY, act="pass", everything="1")
+        liang.fill_in(ROUND, MOVE_MANY, act="return", chosen=["1", "2"], everything=None, opinion="缺面积")
         assert "东一 参评 东二服务站 东二 退回补正" in lin.open(ROUND).words
 
     def test_only_the_town_can_reject_an_application_and_must_give_a_reason(self, lin, visitor, in_db):
@@ -139,7 +148,7 @@ class TestReviewing:
         lin.fill_in(STATION, MOVE, act="reject", status=422)
         lin.fill_in(STATION, MOVE, act="reject", vetoes="班子成员受党纪处分")
         assert "不予参评：班子成员受党纪处分" in visitor("feng").open(STATION)
-        lin.post(MOVE, act="recall", vetoes="班子成员受党纪处分", status=422)  # no opinion
+        lin.fill_in(STATION, MOVE, act="recall", vetoes="班子成员受党纪处分", status=422)  # no opinion
 
     def test_only_the_town_can_revoke_its_decision_on_an_application(self, lin, visitor, in_db):
         in_db(lambda: applying("东一", state=StationState.QUALIFIED))

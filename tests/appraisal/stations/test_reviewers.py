@@ -40,7 +40,7 @@ def test_branch_secretary_cannot_pass_her_own_application(visitor, in_db):
     assert "请审核东一" not in secretary.open("/")
     secretary.post("/stations/1/moves", act="review", status=403)
     assert "请审核东一" in visitor("wen").open("/")
-    visitor("wen").post("/stations/1/moves", act="review", status=303)
+    visitor("wen").fill_in("/stations/1", "/stations/1/moves", act="review")
 
 
 @pytest.mark.both_engines
@@ -68,7 +68,7 @@ def test_village_clerk_sees_the_unsent_and_returned_applications_of_her_branches
     in_db(lambda: applying("东一", "东二", "西一"))
     in_db(lambda: give_role(Role.RECORDER, "樵东村"))
     for act in ("apply", "return"):
-        lin.post("/stations/2/moves", act=act, opinion="请补材料", status=303)
+        lin.fill_in("/stations/2", "/stations/2/moves", act=act, opinion="请补材料")
     dashboard = visitor("hebo").open("/")
     assert "申报未提交：东一服务站" in dashboard
     assert "申报退回补正：东二服务站" in dashboard

@@ -60,10 +60,10 @@ def test_chosen_artwork_is_listed_first_and_visible_to_everyone(visitor, hebo):
     feng = visitor("feng")
     hebo.post(f"{EVENT}/artworks/1/choice", status=403, chosen="y")
     for chosen, titles in (("y", ["福字", "鱼塘月色"]), ("", ["鱼塘月色", "福字"])):
-        feng.post(f"{EVENT}/artworks/2/choice", chosen=chosen)
+        feng.fill_in(EVENT, f"{EVENT}/artworks/2/choice", chosen=chosen)
         assert sorted(titles, key=hebo.open(EVENT).html.index) == titles
     for _ in range(2):
-        feng.post(f"{EVENT}/artworks/1/choice", chosen="y")
+        feng.fill_in(EVENT, f"{EVENT}/artworks/1/choice", chosen="y")
     page = visitor("mai").open(EVENT)
     assert ("灯连渔火夜生凉" in page, "入选" in page, "福字" in page) == (True, True, False)
     assert latest_in_log(3) == [
@@ -75,7 +75,7 @@ def test_chosen_artwork_is_listed_first_and_visible_to_everyone(visitor, hebo):
 
 def test_author_can_edit_or_withdraw_an_artwork_until_it_is_chosen(visitor, hebo):
     feng = visitor("feng")
-    feng.post(f"{EVENT}/artworks/1/choice", chosen="y")
+    feng.fill_in(EVENT, f"{EVENT}/artworks/1/choice", chosen="y")
     visitor("mai").post(f"{EVENT}/artworks/1/removal", status=403)
     hebo.post(f"{EVENT}/artworks/1/removal", status=409)  # others have seen it
     assert "已经选用" in hebo.fill_in(f"{EVENT}/artworks/1/edit", status=422, title="改了")
@@ -201,7 +201,7 @@ def test_after_the_deadline_only_the_organiser_corrects_a_work(visitor, hebo, st
 def test_organiser_corrects_only_the_author_of_a_chosen_work(visitor, hebo):
     feng, edit = visitor("feng"), f"{EVENT}/artworks/1/edit"
     earlier_page = feng.open(edit)
-    feng.post(f"{EVENT}/artworks/1/choice", chosen="y")
+    feng.fill_in(EVENT, f"{EVENT}/artworks/1/choice", chosen="y")
     take_works(-1)
     assert "只能改作者；" in feng.submit(earlier_page, edit, text="换了一首", status=422)
     assert "更正作者" in feng.open(EVENT)

@@ -10,6 +10,7 @@ from tests.support.days import ago
 from xiqiao.calendar.events.actions import drop_events
 from xiqiao.calendar.events.dependants import PLAN_TABLES, PLANNER_TABLES
 from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.planning.buttons import deletion_fingerprint
 from xiqiao.core.db import db
 from xiqiao.core.storage.foreign_keys import keys_to
 from xiqiao.meetings.records.creation import outline_of
@@ -48,7 +49,8 @@ def test_an_event_with_a_record_or_a_visit_is_not_offered_for_deletion(visitor, 
     with in_db:
         make_draft(loaded(key))
     assert ["删除草稿" in feng.open(page) for page in (path, unused_path)] == [False, True]
-    assert "已经有会议记录或走访记录" in feng.post(f"{path}/removal", status=409)
+    seen = in_db(lambda: deletion_fingerprint(loaded(key)))
+    assert "已经有会议记录或走访记录" in feng.post(f"{path}/removal", status=409, seen=seen)
 
 
 def test_drop_events_does_not_delete_events_that_have_a_visit(context):

@@ -94,7 +94,16 @@ def test_move_that_empties_a_month_is_saved_only_after_a_warning(series, visitor
     clerk.submit(page, path, status=303)
     assert loaded(key).day == EARLY
     clerk.fill_in(path, day="2027-02-19", reason="一月已经有了")
-    clerk.fill_in(path, day=str(EARLY), reason="旧页面", month_warning=None)
+
+
+@pytest.mark.parametrize("form", ["move", "edit"])
+def test_move_without_its_seal_is_refused_once_and_keeps_the_reason(series, visitor, form):
+    event, clerk = days_of(series, 2)[0], visitor("feng")
+    path, key, day = f"/calendar/events/{event.id}/{form}", event.id, event.day
+    page = clerk.fill_in(path, day="2027-02-19", reason="停电", month_warning=None, status=None)
+    assert page.status == {"move": 422, "edit": 409}[form]
+    assert (page.form(path)["fields"]["reason"], loaded(key).day) == ("停电", day)
+    clerk.submit(page, path, status=303)
 
 
 @pytest.mark.both_engines

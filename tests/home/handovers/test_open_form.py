@@ -36,5 +36,7 @@ def test_role_or_task_that_the_page_did_not_show_is_shown_before_it_is_sent(visi
         in_db(change)
         page = lin.submit(page, path, status=422, heir_id=successor_id, basis="支委会决定")
         assert ("要交接的事有变化" in page, shown in page, in_db(successor_ids)) == (True, True, [])
+    page = lin.submit(page, path, status=422, seen=None)
+    assert (page.form(path)["fields"]["basis"], in_db(successor_ids)) == ("支委会决定", [])
     lin.submit(page, path)
     assert in_db(successor_ids) == [successor_id]

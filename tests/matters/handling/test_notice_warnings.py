@@ -48,3 +48,13 @@ def test_pages_warn_of_a_notice_in_any_wording_and_keep_its_text(visitor, in_db)
         assert "已经贴出的“决议公开”不会跟着改" in page
         assert "八十九人同意" in page
         assert "步骤齐全" not in page
+
+
+def test_notice_without_its_seal_is_refused_once_and_keeps_the_typed_values(visitor, in_db):
+    with in_db:
+        matter = voted(consulted())
+        path, action = f"/matters/{matter.id}", f"/matters/{matter.id}/steps/{next_step(matter.steps).id}"
+    wen = visitor("wen")
+    page = wen.fill_in(path, action, status=409, where="祠堂门口", seen=None)
+    assert (page.form(action)["fields"]["where"], page.form(action)["fields"]["seen"]) == ("祠堂门口", "")
+    wen.submit(page, action, status=303)

@@ -40,7 +40,7 @@ def test_photographs_and_captions_appear_in_print_and_word(feng):
     for name, words in (("words-1", "清理水圳"), ("words-2", f" {'影' * 60} ")):
         fields[name] = words
         assert feng.client.post(WORDS, data=fields, headers=by_itself).status_code == 200
-    assert "最多 60 个字" in feng.post(WORDS, **{"words-2": "影" * 61})
+    assert "最多 60 个字" in feng.fill_in(MINUTES, WORDS, status=None, **{"words-2": "影" * 61})
     assert f"活动照片 清理水圳 {'影' * 60}" in feng.open(PRINT).words
     content = feng.client.get("/meetings/1/documents/record.docx").data
     assert (len(Document(BytesIO(content)).inline_shapes), "清理水圳" in words_of(content)) == (2, True)
@@ -73,7 +73,7 @@ def test_photograph_is_visible_to_readers_of_any_record_that_has_it(feng, visito
 
 def test_removed_photograph_can_be_restored_with_its_caption_within_a_day(feng, in_db):
     add(feng, "red", "green")
-    feng.post(WORDS, **{"words-1": "清理水圳"})
+    feng.fill_in(MINUTES, WORDS, **{"words-1": "清理水圳"})
     assert "已删除 red.jpg" in feng.post(WORDS, htmx=True, remove=1)
     restored = feng.post(WORDS, htmx=True, **{"put-back": "y"})
     assert ("清理水圳" in restored, "已删除 " in restored) == (True, False)
@@ -123,3 +123,9 @@ def test_caption_can_be_changed_and_emptied_after_lost_responses(feng):
         headers = {**feng.headers(htmx=True), "X-Saves-Itself": "1", "X-Attempt": str(attempt)}
         feng.client.post(WORDS, data=fields | {"words-1": caption}, headers=headers)
         assert captions_seen_by(feng) == [caption]
+
+
+def test_caption_without_its_seal_is_refused_with_the_typed_text(feng):
+    add(feng, "red")
+    assert "您改的“合影”没有保存" in feng.fill_in(MINUTES, WORDS, status=409, **{"words-1": "合影", "shown-1": None})
+    assert captions_seen_by(feng) == [""]

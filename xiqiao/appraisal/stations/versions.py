@@ -12,10 +12,8 @@ def application_versions(stations: Iterable[Station]) -> str:
     return ",".join(map(_version_key, stations))
 
 
-def refuse_changed_applications(stations: Iterable[Station], seen: str | None) -> None:
-    """Raise RuleBroken if one of these is not among the `application_versions` of the page. Older pages send none."""
-    if seen is None:
-        return
+def refuse_changed_applications(stations: Iterable[Station], seen: str) -> None:
+    """Raise RuleBroken if one of these is not among the `application_versions` of the page."""
     seen_keys = set(seen.split(","))
     if names := [station.name for station in stations if _version_key(station) not in seen_keys]:
         raise RuleBroken(f"{first_five(names)}的申报在您打开页面之后有变动，这次都没有办。请看过再办。")

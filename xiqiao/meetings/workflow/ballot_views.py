@@ -33,7 +33,8 @@ def explain(meeting_id: int) -> Response:
     fields = {name: _purpose_field(vote) for name, vote in votes.items()} | {"seen": HiddenField(default=fingerprint)}
     form: FormFromRecord = type("BallotsForm", (FormFromRecord,), fields)(next=DecisionQuery.read().next.data)
     own_url = url_for(".explain", meeting_id=meeting_id, next=form.way_back or None)
-    refuse_unseen(fingerprint, own_url if votes else record_url)
+    if form.is_submitted():
+        refuse_unseen(fingerprint, own_url if votes else record_url)
     if not votes:
         abort(404)
 
