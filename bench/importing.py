@@ -155,7 +155,7 @@ def confirmed(office: Browser, content: bytes, others: Others) -> tuple[str, dic
     with others.during(steps, "staged"):
         wait_for(office, batch)
     with others.during(steps, "compared"):
-        done(office.post(f"{batch}/compare"))
+        done(office.post(f"{batch}/answers"))
         wait_for(office, batch)
     with others.during(steps, "confirmed"):
         done(office.post(f"{batch}/confirm"))

@@ -42,8 +42,8 @@ def test_imports_left_pending_by_an_old_release_can_be_opened_and_confirmed(visi
         valid_ids = [batch.id for batch in batches if any(row.action in WRITTEN for row in staged_rows(batch))]
     lin, axi = visitor("lin"), visitor("axi")
     if 'name="unit_0"' not in lin.open(UNCLEAR):  # the first release asked no questions
-        lin.post(f"{UNCLEAR}/compare", status=303)
-        read(lin.app, UNCLEAR)
+        press(lin, UNCLEAR, "confirm")  # imports nothing yet, but compares the list again
+    assert 'name="unit_0"' in lin.open(UNCLEAR)
     press(lin, UNCLEAR, "answers", unit_0="东一")
     for batch_id, kind in kinds.items():
         office, path = axi if kind == "accounts" else lin, f"/imports/batches/{batch_id}"
