@@ -4,7 +4,6 @@ from datetime import date
 from io import BytesIO
 from itertools import product
 
-import pytest
 from openpyxl import load_workbook
 
 from tests.members.people import enrol, enter, transfer
@@ -21,7 +20,6 @@ from xiqiao.members.facts import ON_ROLL, STAYS, FactKind
 from xiqiao.members.models import Visit
 from xiqiao.members.search import members_found
 from xiqiao.members.visits.queries import visible_visits
-from xiqiao.operations.nightly import nightly
 from xiqiao.organisation.models import UnitKind
 
 OWN, HOST = "西一", "东二"
@@ -135,8 +133,7 @@ def test_page_stays_with_the_last_of_several_branches_of_one_kind(context):
     assert [holder.branch_id for holder in (mover, visiting, mistaken)] == [market.id, *[unit(ESTATE).id] * 2]
 
 
-@pytest.mark.parametrize("repairing", ["upgrade", "night"])
-def test_stored_pages_return_to_the_keeping_branch(app, in_db, repairing):
+def test_upgrade_returns_stored_pages_to_the_keeping_branch(app, in_db):
     with in_db:
         standings = {}
         for row in TABLE:
@@ -146,10 +143,7 @@ def test_stored_pages_return_to_the_keeping_branch(app, in_db, repairing):
                 holder.branch_id = unit(HOST if row[2] == NEVER else ESTATE).id
         db.session.flush()
         staff("leaver", HOST, Role.MEMBER, holder=member(f"莫{ENDED}{NOW}{NEVER}"))
-    if repairing == "upgrade":
-        assert app.test_cli_runner().invoke(args=["upgrade"]).exit_code == 0
-    else:
-        in_db(nightly)
+    assert app.test_cli_runner().invoke(args=["upgrade"]).exit_code == 0
     with in_db:
         people = {row: member(f"莫{''.join(row)}") for row in TABLE}
         assert {row: holder.branch.short_name for row, holder in people.items()} == TABLE

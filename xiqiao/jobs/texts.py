@@ -9,5 +9,4 @@ JOB_NAMES = {
     "calendar.series_join": "新支部加入系列活动",
     "calendar.act": "一起办的活动",
     "imports.read": "读取导入文件",
-    "meetings.draw_document": "生成定稿文件",
 }

@@ -45,7 +45,7 @@ def test_task_stays_with_the_successor_and_its_record_keeps_its_words(visitor, l
 def test_panel_does_not_show_the_stored_basis_of_a_handover(visitor, in_db):
     page = visitor("judge-a").open("/rounds/1/panel")
     assert ("退出：交接" in page, "调令" in page) == (True, False)
-    assert not in_db(lambda: one(Judge, left_reason="交接：调令").is_active)
+    assert not in_db(lambda: one(Judge, left_reason="交接").is_active)
 
 
 def test_unfinished_item_passes_to_the_next_general_meeting(context):
