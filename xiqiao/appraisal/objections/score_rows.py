@@ -46,7 +46,7 @@ def score_rows(result: Result, *, with_all_reasons: bool) -> list[ScoreRow]:
 
 
 def _limit_rows(kind: AdjustmentKind, *, entered: Decimal, counted: Decimal) -> Iterator[ScoreRow]:
-    """Yield the row that takes back what exceeds the round's limit."""
+    """Yield the row that cancels what exceeds the round's limit."""
     if entered > counted:
         sign = "−" if kind is AdjustmentKind.BONUS else "+"
         remark = f"{kind.label}合计最多 {points_text(counted)} 分"
