@@ -55,15 +55,15 @@ class TestTwoMarksOfOneIndicator:
 
     def test_offline_mark_needs_confirmation_before_overwriting_a_newer_mark(self, gu, walker, house):
         """The newer mark has the value that the phone tried to send before."""
-        dashboard = walker("gu")
-        dashboard.open("/sheets/1")
+        computer = walker("gu")
+        computer.open("/sheets/1")
         with gu.without_network():
             tap(gu, "无障碍与适老", "C")
             line(gu, "待上传 1")
             gu.comes_true("xiqiao.marks.mine().then(all => all[0].tried.length > 0)")
             tap(gu, "无障碍与适老", "A")
-            tap(dashboard, "无障碍与适老", "C")
-            line(dashboard, "已保存")
+            tap(computer, "无障碍与适老", "C")
+            line(computer, "已保存")
         gu.sees("您填的：A 2 分　已保存的：C 0.66 分")
         calm(gu)
         gu.step("both")
