@@ -48,7 +48,7 @@ NO_COLOURS = {"rules": {"color-contrast": {"enabled": False}}}
 #: Replace the page by another one, with its own styles and scripts, and return the status of the response.
 RENDER = """async path => {
   const response = await fetch(path), page = await response.text();
-  history.replaceState(null, '', answer.url);
+  history.replaceState(null, '', response.url);
   document.open();
   const isThere = new Promise(loaded => addEventListener('load', loaded));
   document.write(page);

@@ -24,7 +24,7 @@ from tests.support.forked import forked, until
 from tests.support.machine import PATIENCE
 from tests.support.ports import free_port, is_listening, status_of
 from tests.support.visitor import Visitor
-from xiqiao import create_app, serving
+from xiqiao import create_app
 from xiqiao.commands.worker import run_worker
 from xiqiao.config import ROOT, BadSettings
 from xiqiao.core.app import Intranet
@@ -37,6 +37,7 @@ from xiqiao.launch import launcher, processes, single_process
 from xiqiao.operations import systemd
 from xiqiao.operations.installation import key_changed_at
 from xiqiao.operations.schema import migrate
+from xiqiao.server import serving
 
 CODE = re.compile(r"(?:[A-Z0-9]{4}-){3}[A-Z0-9]{4}")
 

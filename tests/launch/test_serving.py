@@ -18,8 +18,7 @@ import pytest
 from tests.support.forked import forked, until
 from tests.support.machine import PATIENCE
 from tests.support.ports import free_port, is_listening, status_of
-from xiqiao.core.http import connections, threads
-from xiqiao.server import serving
+from xiqiao.server import connections, serving, threads
 
 
 def small(environ, start_response):

@@ -145,6 +145,11 @@ class Response:
                 return form
         raise AssertionError(f"no form posts to {action}: {[form['action'] for form in self.document.forms]}")
 
+    def fields_of_button(self, action: str, **values: str) -> dict[str, Any]:
+        """Return the fields of the form with this action and these values, where several buttons share an action."""
+        forms = [form["fields"] for form in self.document.forms if form["action"] == action]
+        return next(fields for fields in forms if values.items() <= fields.items())
+
     def first_choice(self, name: str) -> str:
         """Return the first option of this `<select>` that has a value."""
         inside = re.search(rf'<select[^>]* name="{name}".*?</select>', self.html, re.DOTALL)

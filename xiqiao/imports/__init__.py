@@ -1,4 +1,4 @@
-"""Import of lists from clerks' workbooks, and workbooks for download.
+"""Import of lists from clerks' workbooks.
 
 An uploaded file goes through these steps:
 - `formats` unpacks it into sheets of raw cells.
@@ -8,5 +8,5 @@ An uploaded file goes through these steps:
 - `batches` runs these steps, stores the preview (`models`), and confirms it or rolls it back.
 
 A finding (`RowFinding`) is an error, warning or note for the user. A trace is the data that undoes one written row.
-`exports` writes the files for download.
+`list_workbooks` writes a list's template and download.
 """

@@ -27,7 +27,7 @@ def test_upper_platform_page_shows_pending_records_oldest_first_and_others_newes
     assert (listed(feng), listed(visitor("lin"))) == ("214", "3214")
     assert listed(feng, "?number=2") == ""
     assert "没有勾选会议记录" in feng.post(PAGE, chosen=3)
-    assert "已勾选 3 份" in feng.open(feng.fill_in(PAGE, everything="y").location)
+    assert "已勾选 3 份" in feng.open(feng.fill_in(PAGE, chosen=[1, 2, 4]).location)
     assert (listed(feng), listed(feng, "?ticked=y")) == ("", "412")
     assert feng.fill_in(f"{PAGE}?ticked=y", PAGE, chosen=1, act="undo").location == f"{PAGE}?ticked=y"
     assert "已取消 1 份" in feng.open(PAGE)
