@@ -347,14 +347,14 @@ def test_withdrawal_is_news_only_for_another_person_who_applied(in_db, dashboard
     assert [login for login in ("feng", "liang", "wen", "lin") if line in dashboard_of(login).words] == told
 
 
-def test_withdrawal_is_shown_for_14_days_and_not_to_a_namesake_of_another_unit(in_db, dashboard_of):
+def test_withdrawal_is_shown_for_14_days_and_not_to_a_namesake(in_db, dashboard_of):
     with in_db:
         station = enter_station(opened(), place_of("东一"), **office())
         move_station(station, StationState.APPLIED, **office("feng"))
         move_station(station, StationState.WITHDRAWN, opinion="", **office("wen"))
-        person("jie").name = person("feng").name
+        person("liang").name = person("feng").name
         line = f"申报被撤回：东一服务站 {person('wen').name}撤回，没有写原因"
-    assert "申报被撤回" not in dashboard_of("jie").words
+    assert "申报被撤回" not in dashboard_of("liang").words
     for days, is_shown in ((14, True), (15, False)):
         with in_db:
             db.session.execute(update(StationStep).values(at=now() - timedelta(days=days)))

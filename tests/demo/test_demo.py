@@ -104,7 +104,7 @@ def test_demo_has_an_appraisal_round_in_each_stage(context):
     objections = db.session.scalars(select(Objection).order_by(Objection.id))
     assert [each.is_open for each in objections] == [False, True, True]
     assert latest_publication(rounds[Stage.DECIDED].id, PublicationKind.CERTIFICATES)
-    stars = {(each.decision.decided_star, each.star) for each in star_records()}
+    stars = {(each.listed_star, each.star) for each in star_records()}
     assert (4, 3) in stars, "one has lost a star since"
 
 

@@ -19,17 +19,17 @@ from xiqiao.appraisal.dashboard_queries import (
     undecided_recusals,
     withdrawn_applications,
 )
-from xiqiao.appraisal.models import Round, StationState
+from xiqiao.appraisal.models import ChangeKind, Round, StationState
 from xiqiao.appraisal.notices.queries import last_day_to_object, published_notice_end
-from xiqiao.appraisal.notices.star_labels import published_star_label
 from xiqiao.appraisal.objections.queries import (
     answered_objections,
     objections_to_correct,
     unread_answers,
     upheld_objections,
 )
-from xiqiao.appraisal.objections.station_star import objection_url, shown_stars
+from xiqiao.appraisal.objections.station_star import objection_url
 from xiqiao.appraisal.policy import heads_village, reviewing_path
+from xiqiao.appraisal.results.announcements import announced_stars
 from xiqiao.appraisal.results.models import SignOff
 from xiqiao.appraisal.rounds.open_work import running_rounds
 from xiqiao.appraisal.rounds.rules import STARS
@@ -200,7 +200,7 @@ def _station_items(account: Account) -> Iterator[TodoItem]:
 def _corrected_star_items(account: Account) -> Iterator[TodoItem]:
     """Yield the stations whose star changed after they were told it, also through another station's objection."""
     for station in db.session.scalars(corrected_stations(account, today())).all():
-        label = published_star_label(station.round_id, station.id, shown_stars(station.round)[station.id])
+        label = announced_stars(station.round_id)[station.id].label
         yield appraisal_todo(
             f"星级有更正：{station.name}",
             detail=f"{short_title(station.round.title)}，更正为{label}",
@@ -227,9 +227,11 @@ def _star_items(account: Account) -> Iterator[TodoItem]:
                 url=url,
                 due=star_record.deadline,
             )
-        for news in reversed(star_record.changes_in_force):  # only changes of level are confirmed
-            if news.confirmed_at and news.confirmed_at >= start_of_day(today() - STATION_NEWS):
-                detail = f"现在是{STARS[star_record.star]}。{news.reason}"
+        for news in reversed(star_record.changes):  # only changes of level are confirmed
+            counts = news.kind is ChangeKind.WITHDRAWAL or news in star_record.changes_in_force
+            if counts and news.confirmed_at and news.confirmed_at >= start_of_day(today() - STATION_NEWS):
+                level = f"是{STARS[star_record.star]}" if star_record.star else "没有星级"
+                detail = f"现在{level}。{news.reason}"
                 yield appraisal_todo(f"{news.kind.label}：{station.name}", detail=detail, action="查看", url=url)
 
 

@@ -9,18 +9,17 @@ from xiqiao.accounts.grants.queries import units_looked_after, units_with_staff
 from xiqiao.accounts.models import Grant
 from xiqiao.appraisal.models import Judge, Round, StarChange, Station, StationState, StationStep
 from xiqiao.appraisal.panel.models import Recusal
+from xiqiao.appraisal.policy import PUBLISHED
 from xiqiao.appraisal.queries import is_undecided_recusal
-from xiqiao.appraisal.results.models import AmendedStar, Amendment, Decision, SignOff
+from xiqiao.appraisal.results.models import AnnouncedStar, SignOff
 from xiqiao.appraisal.rounds.stages import HANDLING_APPLICATIONS, MARKING, REVIEWING, UNTIL_CLOSE, Stage
 from xiqiao.appraisal.settings import STATION_NEWS
 from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import is_handed_in
 from xiqiao.appraisal.sheets.seats import is_to_score
 from xiqiao.appraisal.stations.transitions import OPEN
-from xiqiao.audit.models import Entry
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import start_of_day, today
-from xiqiao.core.db import inline
 from xiqiao.core.roles import HEADS, LOCAL, OFFICE, Role
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.core.storage.tree_order import tree_order
@@ -95,7 +94,7 @@ def open_applications(account: Person) -> Rows:
 def withdrawn_applications(account: Person) -> Rows:
     """Select the applications that this person submitted and another has just withdrawn, each with that last step.
 
-    Steps store only names, so the person must also still be allowed to apply for the unit. A submission before the
+    The person must still be allowed to apply for the unit. A submission before the
     last 重新申报 belongs to an earlier application.
     """
     step, submission = aliased(StationStep), aliased(StationStep)
@@ -104,7 +103,7 @@ def withdrawn_applications(account: Person) -> Rows:
     own_submissions = select(submission.id).where(
         submission.station_id == Station.id,
         submission.state == StationState.APPLIED,
-        submission.by_name == account.name,
+        submission.by_id == account.id,
         submission.id > func.coalesce(last_draft_id, 0),
     )
     return (
@@ -117,7 +116,7 @@ def withdrawn_applications(account: Person) -> Rows:
             Round.stage.in_((*UNTIL_CLOSE, *REVIEWING)),
             Station.state == StationState.WITHDRAWN,
             StationStep.at >= start_of_day(today() - STATION_NEWS),
-            StationStep.by_name != account.name,
+            StationStep.by_id != account.id,
             own_submissions.exists(),
             true() if holds_any(account, OFFICE) else is_inside(account.reach(*LOCAL)),
         )
@@ -165,21 +164,16 @@ def rounds_with_news(account: Person, on: date) -> Select[Round]:
 def corrected_stations(account: Person, on: date) -> Select[Station]:
     """Select this person's stations whose announced star was recently changed, by a 更正公告 or on a signed list."""
     since = start_of_day(on - STATION_NEWS)
-    amended_ids = select(AmendedStar.station_id).join(Amendment).where(Amendment.published_at >= since)
-    # A round keeps only the day of its last signing; the log knows the first one.
-    signings = select(Entry.seq).where(Entry.act == "round.signed", Entry.ref_kind == "round", Entry.ref_id == Round.id)
-    previous = aliased(Decision)
-    changes_after_signing = (
-        select(Decision.id)
-        .join(previous, and_(previous.station_id == Decision.station_id, previous.number == Decision.number - 1))
-        .where(Decision.station_id == Station.id, Decision.at >= since, Decision.decided_star != previous.decided_star)
-        .where(signings.where(Entry.at < Decision.at).correlate(Round, Decision).exists())
+    previous = aliased(AnnouncedStar)
+    corrections = (
+        select(AnnouncedStar.id)
+        .join(previous, and_(previous.station_id == AnnouncedStar.station_id, previous.id < AnnouncedStar.id))
+        .where(AnnouncedStar.station_id == Station.id, AnnouncedStar.at >= since)
     )
     is_signed = and_(Round.stage == Stage.DELIBERATING, Round.signed_on.is_not(None))
-    is_corrected = or_(Station.id.in_(amended_ids), and_(is_signed, changes_after_signing.exists()))
     stations = select(Station).join(Station.unit).join(Station.round).options(contains_eager(Station.round))
     is_own = is_inside(account.reach(*LOCAL))
-    return stations.where(is_own, Round.stage != inline(Stage.STOPPED), is_corrected).order_by(Station.id)
+    return stations.where(is_own, or_(is_signed, Round.stage.in_(PUBLISHED)), corrections.exists()).order_by(Station.id)
 
 
 def rounds_to_sign() -> Select[Round]:

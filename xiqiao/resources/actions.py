@@ -12,7 +12,8 @@ from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.hooks import Hook
 from xiqiao.core.search.keys import search_key
 from xiqiao.organisation.models import Unit
 from xiqiao.resources.halls import watching_halls
@@ -25,6 +26,8 @@ from xiqiao.resources.uses import plans_with
 T = TypeVar("T", bound=Resource)
 #: Labels for the log of a lecturer's list attributes, which have no column to carry a label.
 LIST_LABELS = {"topics": "课题", "audiences": "可以走进"}
+#: Returns a refusal to change the 类别 of a place, or None.
+why_not_change_kind = Hook[[Place], str | None]()
 
 
 def add_resource(resource: T, *, by: Person | None) -> T:
@@ -56,6 +59,8 @@ def edit_resource(resource: Resource, values: Mapping[str, Any], *, version: int
         _check_name_and_unit(resource, name=name, unit=unit)
     if values.get("opened_on") and resource.closed_on and values["opened_on"] > resource.closed_on:
         raise RuleBroken("启用日期晚于停用日期。", "opened_on")
+    if isinstance(resource, Place) and values.get("kind", resource.kind) != resource.kind:
+        refuse(why_not_change_kind(resource), "kind")
     routes = _routes_through(resource)  # their search keys and 教学内容 hold the names of their places
     with _watching(resource, by), watching_teaching(*routes):
         changes = apply_changes(resource, values, LIST_LABELS)

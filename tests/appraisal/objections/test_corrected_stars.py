@@ -60,7 +60,7 @@ def test_dashboard_reports_a_changed_star_only_if_it_changed_after_signing(in_db
     feng = visitor("feng")
     assert "星级有更正" not in feng.open("/")
     in_db(lambda: decide(4))
-    assert "更正为四星" in feng.open("/")
+    assert "星级有更正" not in feng.open("/")
     in_db(lambda: sign_list(loaded(1), today(), **office()))
-    assert "星级有更正：东一服务站" in feng.open("/"), "also after the list was signed again"
+    assert "星级有更正：东一服务站" in feng.open("/")
     assert "星级有更正" not in visitor("jie").open("/")

@@ -90,8 +90,8 @@ class TestTheRound:
                 add_past_star(name, year, star)
             concluded({"东一": ["20"] * 5, "东二": ["30"] * 5, "西一": ["5"] * 5}, **NEXT_YEAR)
         lin = visitor("lin")
-        assert "上升 1 个，持平 1 个，下降 1 个。" in lin.open("/rounds/2")
-        assert "上升 1 个，持平 0 个，下降 0 个；首次参评 1 个。" in lin.open("/rounds/1")
+        assert "上升 1 个 东二服务站 持平 1 个 西一服务站 下降 1 个 东一服务站" in lin.open("/rounds/2").words
+        assert "上升 1 个 东一服务站 持平 0 个 下降 0 个 首次参评 1 个 东二服务站" in lin.open("/rounds/1").words
 
     def test_users_outside_the_office_see_only_star_counts_and_a_link_to_their_station(self, in_db, visitor):
         in_db(rated_with_losses)

@@ -15,6 +15,7 @@ from markupsafe import Markup
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.notices.queries import end_of_notice, notice_days
+from xiqiao.appraisal.results.announcements import announce_stars
 from xiqiao.appraisal.results.explanation import steps_of_stations
 from xiqiao.appraisal.results.export import summary_document
 from xiqiao.appraisal.results.lines import DecidedStar, decided_stars
@@ -115,6 +116,7 @@ def publish(round_: Round, *, by: Person, at: datetime) -> None:
         *result_documents(round_, results),
     ]
     publications = store_documents(round_, results, documents, by=by, at=at)
+    announce_stars(results, at)
     notice = publications[0]  # `notice_documents` promises the page first
     notice.until = end_of_notice(round_, day).day if round_.stage is Stage.NOTICE else None
     notice.last_decision_id = max((decision.id for decision in decisions_of(round_.id).values()), default=None)

@@ -12,8 +12,16 @@ from sqlalchemy import select
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.appraisal.models import Round, Station
-from xiqiao.appraisal.notices.star_labels import published_star_label, star_label_at
-from xiqiao.appraisal.results.models import AmendedStar, Amendment, Decision, Publication, PublicationKind
+from xiqiao.appraisal.notices.star_labels import star_label_at
+from xiqiao.appraisal.results.announcements import announced_stars
+from xiqiao.appraisal.results.models import (
+    AmendedStar,
+    Amendment,
+    AnnouncedStar,
+    Decision,
+    Publication,
+    PublicationKind,
+)
 from xiqiao.appraisal.results.review import decisions_of
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import STAGE_DAYS
@@ -74,12 +82,8 @@ class UnpublishedStar:
     """Station whose decided star is not the published one."""
 
     station: Station
-    published_star: int
+    published: AnnouncedStar
     decision: Decision
-
-    @property
-    def published_label(self) -> str:
-        return published_star_label(self.station.round_id, self.station.id, self.published_star)
 
     @property
     def decided_label(self) -> str:
@@ -88,22 +92,14 @@ class UnpublishedStar:
 
 def unpublished_stars(round_: Round) -> Sequence[UnpublishedStar]:
     """Return the stations whose decided star differs from the published one. Outside the 公示 there are none."""
-    notice = published_notice(round_.id) if round_.stage is Stage.NOTICE else None
-    if notice is None:
+    if round_.stage is not Stage.NOTICE:
         return []
-    amended = {
-        star.station_id: star.new_star for amendment in published_amendments(round_.id) for star in amendment.stars
-    }
-    published = stars_in_notice(notice) | amended
+    published = announced_stars(round_.id)
     decisions = decisions_of(round_.id)
-    station_ids = [
-        station_id
-        for station_id, decision in decisions.items()
-        if decision.decided_star != published.get(station_id, 0)
-    ]
+    station_ids = [key for key, announced in published.items() if announced.star != decisions[key].decided_star]
     query = select(Station).where(Station.id.in_(station_ids)).order_by(tree_order(Station.unit_path), Station.name)
     return [
-        UnpublishedStar(station, published_star=published.get(station.id, 0), decision=decisions[station.id])
+        UnpublishedStar(station, published=published[station.id], decision=decisions[station.id])
         for station in db.session.scalars(query)
     ]
 

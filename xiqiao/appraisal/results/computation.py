@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.results.announcements import announced_stars
 from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.results.explanation import derivation_of
 from xiqiao.appraisal.results.ledger import StationOutcome, digest_of, ledger_of, outcomes_of
@@ -115,7 +116,10 @@ def recompute(round_: Round, reason: str, *, by: Person, at: datetime) -> None:
         return
     changes = changes_between(old_set_id=old_results.id, new_set_id=results.id)
     are_stars_unchanged = not any(change.needs_new_decision for change in changes)
-    if are_stars_unchanged and all(line.decision for line in lines_of(results)):  # a veto can void a decision too
+    lines = lines_of(results)
+    unrated_ids = {key for key, announced in announced_stars(round_.id).items() if announced.is_unrated}
+    are_same_unrated = unrated_ids == {line.result.station_id for line in lines if line.is_unrated}
+    if are_stars_unchanged and are_same_unrated and all(line.decision for line in lines):  # a veto voids a decision
         round_.signed_number = results.number
 
 

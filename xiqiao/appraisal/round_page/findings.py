@@ -27,12 +27,20 @@ from xiqiao.organisation.models import path_order
 
 
 class Movement(NamedTuple):
-    """Numbers of stations by the change of their star since their last rating."""
+    """Stations by the change of their star since their last rating."""
 
-    rose: int
-    stayed: int
-    fell: int
-    first_rated: int
+    rose: Sequence[ResultLine]
+    stayed: Sequence[ResultLine]
+    fell: Sequence[ResultLine]
+    first_rated: Sequence[ResultLine]
+
+    @property
+    def groups(self) -> dict[str, Sequence[ResultLine]]:
+        """Return the stations by the label of their change; nothing if no station was rated before."""
+        if not (self.rose or self.stayed or self.fell):
+            return {}
+        groups = {"上升": self.rose, "持平": self.stayed, "下降": self.fell}
+        return groups | {"首次参评": self.first_rated} if self.first_rated else groups
 
 
 @dataclass(frozen=True)
@@ -105,7 +113,7 @@ def findings_of(round_: Round, results: ResultSet, lines: Sequence[ResultLine]) 
     return Findings(
         star_counts=Counter(line.star for line in rated),
         unrated_count=len(lines) - len(rated),
-        movement=_movement(round_, rated),
+        movement=_movement(round_, [line for line in by_unit if not line.is_unrated]),
         losses=sorted(
             (loss for loss in losses if loss.station_count), key=lambda loss: (-loss.weighted_loss, -loss.station_count)
         ),
@@ -116,13 +124,13 @@ def findings_of(round_: Round, results: ResultSet, lines: Sequence[ResultLine]) 
 
 def _movement(round_: Round, lines: Sequence[ResultLine]) -> Movement:
     old_stars = stars_before(round_)
-    stars = {line.result.station.place_id: line.star for line in lines}
-    steps = [star - old_stars[place_id] for place_id, star in stars.items() if place_id in old_stars]
+    pairs = [(line, old_stars.get(line.result.station.place_id)) for line in lines]
+    steps = [(line, line.star - old_star) for line, old_star in pairs if old_star is not None]
     return Movement(
-        rose=sum(step > 0 for step in steps),
-        stayed=steps.count(0),
-        fell=sum(step < 0 for step in steps),
-        first_rated=len(stars) - len(steps),
+        rose=[line for line, step in steps if step > 0],
+        stayed=[line for line, step in steps if step == 0],
+        fell=[line for line, step in steps if step < 0],
+        first_rated=[line for line, old_star in pairs if old_star is None],
     )
 
 

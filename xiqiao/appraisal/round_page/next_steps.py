@@ -31,6 +31,7 @@ from xiqiao.appraisal.shared_marks.system_figures import (
 from xiqiao.appraisal.sign_offs.actions import form_seal, step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.sign_offs.blockers import Blocker
 from xiqiao.appraisal.sign_offs.signed_lists import changes_since_signing, has_outdated_signature
+from xiqiao.appraisal.stations.names import distinct_names
 from xiqiao.appraisal.stations.queries import places_to_enter
 from xiqiao.appraisal.stations.versions import application_versions
 from xiqiao.core.authority import may, require_user
@@ -57,7 +58,7 @@ REMEDIES = {
 READY: dict[Stage | None, tuple[str, str]] = {
     Stage.APPLYING: ("评定办法和考评表齐了，开始以后不再改", "开始申报"),
     Stage.SCREENING: (TownText("没有待镇初审的申报"), "结束申报"),
-    Stage.SCORING: ("参评站点和评委齐了", "开始评分"),
+    Stage.SCORING: ("可以开始评分", "开始评分"),
     Stage.DELIBERATING: ("评分表已全部提交", "结束评分并计算星级"),
 }
 
@@ -95,7 +96,7 @@ def _ready_step(round_: Round) -> DueStep:
     """Return the step that begins the next stage once nothing blocks it, with any button to repair the panel first."""
     text, label = READY[round_.next_stage]
     if round_.switches.applies and (places := places_to_enter(round_)):
-        text = f"{town_wording(text)}。{first_five(place.name for place in places)}还没有申报，结束以后不能再报"
+        text = f"{town_wording(text)}。{first_five(distinct_names(places).values())}还没有申报，结束以后不能再报"
     advance_button = act_on(round_, label, endpoint="round.move_on", version=round_.version)
     if figures := outdated_figures(round_, now()):
         return _figures_step(round_, figures)

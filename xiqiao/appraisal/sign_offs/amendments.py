@@ -18,11 +18,12 @@ from xiqiao.appraisal.notices.actions import (
 )
 from xiqiao.appraisal.notices.queries import amendments_of, end_of_notice, published_notice, unpublished_stars
 from xiqiao.appraisal.notices.star_labels import amended_star_text
+from xiqiao.appraisal.results.announcements import announce_stars
 from xiqiao.appraisal.results.models import (
     AmendedStar,
     Amendment,
+    AnnouncedStar,
     Decision,
-    Publication,
     PublicationKind,
     Result,
     ResultSet,
@@ -50,7 +51,7 @@ def waiting_amendment(round_id: int) -> Amendment | None:
     return last if last and last.published_at is None else None
 
 
-@cached(Round, Station, ResultSet, Result, Decision, Publication, Amendment, AmendedStar)  # files never change
+@cached(Round, Station, ResultSet, Result, Decision, AnnouncedStar)
 def changed_star_counts(round_id: int) -> tuple[int, int]:
     """Count the stars that new results have voided, and those that were decided anew but are not published."""
     round_ = db.session.get_one(Round, round_id)
@@ -86,7 +87,7 @@ def prepare_amendment(
         star = AmendedStar(
             station=unpublished.station,
             position=position,
-            old_star=unpublished.published_star,
+            old_star=unpublished.published.star,
             new_star=unpublished.decision.decided_star,
             reason=reasons[unpublished.station.id],
         )
@@ -119,6 +120,7 @@ def confirm_amendment(amendment: Amendment, *, by: Person, at: datetime) -> None
     amendment.document = files[PublicationKind.NOTICE_FILE]
     amendment.copy = files[PublicationKind.OFFICE_COPY]
     amendment.published_at = at
+    announce_stars(results, at)
     store_documents(round_, results, result_documents(round_, results), by=by, at=at)
     audit_log(
         "amendment.published", by=by, about=amendment.reference, names=amendment.station_names, digest=results.digest

@@ -2,12 +2,13 @@
 
 from datetime import date, datetime
 
-from sqlalchemy import Select, func, select
+from sqlalchemy import func, select
 
-from xiqiao.appraisal.models import Round, Station
+from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.notices.star_labels import star_label_at
+from xiqiao.appraisal.results.announcements import announce_stars, announced_stars
 from xiqiao.appraisal.results.lines import lines_of
-from xiqiao.appraisal.results.models import Decision, ResultSet
+from xiqiao.appraisal.results.models import ResultSet
 from xiqiao.appraisal.results.queries import refuse_outdated, valid_set
 from xiqiao.appraisal.results.review import SIGNED_LIST, decide_as_computed
 from xiqiao.appraisal.rounds.stages import Stage
@@ -55,6 +56,7 @@ def _register_signing(round_: Round, results: ResultSet, signed_on: date, *, by:
     round_.signed_on = signed_on
     round_.signed_by_name = by.name
     round_.signed_number = results.number
+    announce_stars(results, at)
     round_.bump_version()
     audit_log("round.signed", by=by, about=round_.reference, day=day(signed_on), count=len(lines_of(results)))
 
@@ -66,30 +68,22 @@ def has_outdated_signature(round_: Round, results: ResultSet | None) -> bool:
 
 def is_computed_after_signing(round_: Round, results: ResultSet) -> bool:
     """Return whether these results are newer than the signed paper. The list stays signed while no star changes."""
-    signed_at = db.session.scalar(_signing_moment(round_))
+    # The round has only the day on the paper.
+    signings = select(func.max(Entry.at)).filter_by(act="round.signed", ref_kind="round", ref_id=round_.id)
+    signed_at = db.session.scalar(signings)
     return signed_at is not None and results.made_at > signed_at
-
-
-def _signing_moment(round_: Round) -> Select[datetime]:
-    """Select from the log when the last signature was registered. The round has only the day on the paper."""
-    return select(func.max(Entry.at)).filter_by(act="round.signed", ref_kind="round", ref_id=round_.id)
 
 
 def changes_since_signing(round_: Round, results: ResultSet) -> list[str]:
     """Describe each station whose star is no longer that of the signed list: 东一服务站由四星变为五星."""
-    signed = select(Decision.station_id, Decision.decided_star).join(Station).order_by(Decision.number)
-    signed = signed.where(Station.round_id == round_.id, Decision.at <= _signing_moment(round_).scalar_subquery())
-    signed_stars = dict(db.session.execute(signed).all())
-    signed_at = db.session.scalar(_signing_moment(round_))
+    signed_stars = announced_stars(round_.id)
     changes = []
     for line in lines_of(results):
-        station_id = line.result.station_id
-        signed_star = signed_stars.get(station_id, line.star)
-        if line.decision is None and line.result.is_undecided:
+        signed = signed_stars[line.result.station_id]
+        if line.is_open_tie:
             changes.append(f"{line.name}待评审会决定")
-        elif line.star != signed_star:
-            old_label = star_label_at(station_id, signed_star, signed_at)
-            changes.append(f"{line.name}由{old_label}变为{star_label_at(station_id, line.star)}")
+        elif (line.star, line.is_unrated) != (signed.star, signed.is_unrated):
+            changes.append(f"{line.name}由{signed.label}变为{star_label_at(signed.station_id, line.star)}")
     return changes
 
 
