@@ -10,13 +10,12 @@ from sqlalchemy import select
 from xiqiao.calendar.models import Kind, Whose
 from xiqiao.core.db import db
 from xiqiao.core.storage.cache import cached
-from xiqiao.meetings.attendance.rolls import widest_circle
-from xiqiao.meetings.duties.committees import seated_on
-from xiqiao.meetings.duties.counted_records import RECORD_TABLES, shortfalls_by_kind
+from xiqiao.meetings.duties.counted_records import RECORD_TABLES, shortfalls_by_kind, typed_committee_size
 from xiqiao.meetings.duties.owing_units import OWING_TABLES
 from xiqiao.meetings.duties.rules import CountedRecord
-from xiqiao.meetings.models import OPEN, Meeting, MeetingVersion, Source
+from xiqiao.meetings.models import OPEN, Meeting, MeetingVersion
 from xiqiao.meetings.policy import CRITICISM_KINDS
+from xiqiao.members.models import COMMITTEE
 from xiqiao.organisation.queries import ids_inside
 
 
@@ -36,13 +35,15 @@ def _as_frozen(row: Any, all_circles: Mapping[str, Whose]) -> Iterator[CountedRe
     content = json.loads(row.content)
     day = datetime.fromisoformat(content["starts_at"]).date()
     circles = {kind["key"]: all_circles.get(kind["key"], Whose.ANYBODY) for kind in content["kinds"]}
-    is_typed_committee = row.source is not Source.HERE and widest_circle(circles.values()) is Whose.COMMITTEE
+    # A version does not name its circle, but only a committee's roll has a post beside each name.
+    has_posts = any(post.label in line["reasons"] for line in content["roll"] for post in COMMITTEE)
     too_few = shortfalls_by_kind(
         circles,
         expected=content["figures"]["expected"],
         present=content["figures"]["present"],
         on=day,
-        committee_size=seated_on({(row.unit_id, day)})[row.unit_id, day] if is_typed_committee else 0,
+        roll_circle=Whose.COMMITTEE if has_posts else None,
+        committee_size=typed_committee_size(row.unit_id, day, row.source, circles),
     )
     year = content.get("year")
     for key in sorted(circles.keys() - too_few.keys()):
