@@ -70,9 +70,7 @@ def _is_ticked(meeting: Meeting, line: Attendance, presence: Presence | None) ->
 def absences_response(meeting: Meeting, *, saved_at: datetime | None = None) -> FormResponse:
     """Make the response that shows the stored marks. Its form has no people: `roll_ticks` reads them from the roll."""
     marks = map(mark_of, meeting.attendance)
-    return attendance_response(
-        meeting, ABSENCES_FORM_ID, sheet_for((), meeting.version), marks=marks, saved_at=saved_at
-    )
+    return attendance_response(meeting, ABSENCES_FORM_ID, sheet_for(meeting, ()), marks=marks, saved_at=saved_at)
 
 
 def ticked_sheet(meeting: Meeting) -> SheetForm:
@@ -85,7 +83,7 @@ def ticked_sheet(meeting: Meeting) -> SheetForm:
         if line.member_id in ticked_members
         or _is_ticked(meeting, line, presence_of_fingerprint(seen_by_member.get(line.member_id, "")))
     ]
-    return sheet_for(lines, meeting.version)
+    return sheet_for(meeting, lines)
 
 
 def ticked_marks(meeting: Meeting, form: SheetForm) -> list[AttendanceMark]:

@@ -2,7 +2,7 @@
 
 from xiqiao.core.authority import may
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.times.times_of_day import clock_of
+from xiqiao.meetings.attendance.times import minute_text
 from xiqiao.meetings.models import Meeting
 from xiqiao.meetings.policy import is_vote_on_criticism
 from xiqiao.meetings.votes.models import Vote
@@ -20,7 +20,7 @@ class ShownVote:
         self.vote = vote
         self.decision_rule = DecisionRule.from_json(vote.rule)
         self.remarks = remarks_on(vote, meeting)
-        self.time_text = clock_of(vote.minute) if vote.minute is not None else ""
+        self.time_text = minute_text(vote.minute) if vote.minute is not None else ""
         self.opinions_text = written_opinions_text(
             vote.written, against=vote.written_against, abstained=vote.written_abstained
         )

@@ -7,8 +7,8 @@ from dataclasses import asdict, dataclass
 from xiqiao.audit.models import canonical
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.times.times_of_day import clock_of
 from xiqiao.meetings.attendance.models import Attendance
+from xiqiao.meetings.attendance.times import minute_text
 from xiqiao.meetings.votes.notation import Body, VotingRule
 from xiqiao.members.rolls import RollStanding
 
@@ -95,8 +95,8 @@ def late_and_early_people(lines: Sequence[Attendance], rule: VotingRule) -> list
     texts = []
     for line in lines:
         if is_counted(line, rule) and line.was_there_at(None, counts_online=rule.counts_online):
-            arrival = f"{clock_of(line.arrived_minute)} 到" if line.arrived_minute is not None else ""
-            departure = f"{clock_of(line.left_minute)} 离开" if line.left_minute is not None else ""
+            arrival = f"{minute_text(line.arrived_minute)} 到" if line.arrived_minute is not None else ""
+            departure = f"{minute_text(line.left_minute)} 离开" if line.left_minute is not None else ""
             if times := "、".join(filter(None, (arrival, departure))):
                 texts.append(f"{line.name} {times}")
     return texts
