@@ -55,3 +55,9 @@ def test_brief_record_entered_late_asks_which_year_is_meant(feng, in_db):
     assert "2025年1月8日，还是2026年1月8日" in feng.page
     feng.press("保存", day="2025年1月8日")
     assert in_db(lambda: loaded(1).day) == date(2025, 1, 8)
+
+
+def test_late_entry_of_an_earlier_month_does_not_offer_today(visitor):
+    feng = visitor("feng")
+    assert offered_days(Clerk(feng, "/meetings/new?unit=4&kind=party_day&since=2026-10-01")) == []
+    assert offered_days(Clerk(feng, "/meetings/new?unit=4&kind=party_day")) == ["2026-12-27"]

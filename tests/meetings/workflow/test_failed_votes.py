@@ -14,7 +14,9 @@ SHEET = "/meetings/1/documents/print?to_sign=y"
 
 
 def vote(meeting, decision="admission", in_favour=4):
-    values = polled(decision, subject="接收张青为预备党员", in_favour=in_favour, against=9 - in_favour)
+    values = polled(
+        decision, subject="接收张青为预备党员", person_name="张青", in_favour=in_favour, against=9 - in_favour
+    )
     take_vote(meeting, **values, by=None)
     return committed(meeting)
 
@@ -63,3 +65,11 @@ def test_record_with_only_photographs_cannot_be_signed_before_the_failed_vote_is
 def test_passed_vote_or_one_on_a_matter_costs_no_answer(visitor, in_db, values):
     in_db(lambda: photographed(**values))
     assert "请主持人留意" not in visitor("feng").open("/meetings/1/confirmation/paper")
+
+
+def test_second_vote_on_the_same_person_draws_a_hint(visitor, in_db):
+    hint = "张青的同一事项记了 2 次表决"
+    in_db(lambda: photographed(in_favour=8))
+    assert hint not in visitor("feng").open("/meetings/1/check")
+    in_db(lambda: vote(loaded(1), in_favour=8))
+    assert hint in visitor("feng").open("/meetings/1/check")
