@@ -22,6 +22,7 @@ from tests.support import engines
 from tests.support.actions import reopen
 from tests.support.cast import member, one, unit
 from xiqiao.core.clock import today
+from xiqiao.meetings.attendance.make_ups import absentees
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.records.snapshot import is_unchanged
 from xiqiao.members.models import Standing
@@ -79,6 +80,19 @@ def test_false_probationer_is_listed_and_her_record_changes_only_by_a_correction
     assert "应到会有表决权 10 人，实到会有表决权 9 人" in paper
     assert "骆归燕（预备党员）" not in paper
     assert in_db(lambda: all(map(is_unchanged, loaded(1).versions)))
+
+
+def test_final_record_takes_a_make_up_and_keeps_its_content_and_paper(visitor, in_db):
+    def versions():
+        return [(version.content, version.sha256) for version in loaded(1).versions]
+
+    feng = visitor("feng")
+    before = in_db(versions)
+    member_id = in_db(lambda: absentees(loaded(1).attendance)[0].member_id)
+    feng.fill_in("/meetings/1/make-ups", members=member_id, made_up_on=today(), made_up_how="上门送学")
+    assert "上门送学（冯月好登记）" in feng.open("/meetings/1")
+    paper = words_of(feng.client.get("/meetings/1/versions/1/record.docx", buffered=True).data)
+    assert (in_db(versions), paper.split()) == (before, RELEASED.read_text("utf-8").split())
 
 
 def test_official_keeps_the_answered_event_and_gets_the_other_when_it_names_his_estate(lin, visitor, in_db):
