@@ -80,7 +80,7 @@ def test_impossible_days_people_and_writers_are_refused(feng, absent, in_db, vis
     assert "不能早于开会那天" in note(feng, absent[1], made_up_on=ago(4), status=422)
     note(feng, absent[1], made_up_on=soon(1), status=422)
     assert "登记过补课" in note(feng, absent[0], status=422)
-    for login, status in (("hebo", 403), ("su", 404)):
+    for login, status in (("hebo", 403), ("jie", 404)):
         visitor(login).post(PAGE, status=status, members=absent[1][0], made_up_on=ago(1))
     assert len(in_db(make_ups)) == 1
     in_db(lambda: void(loaded(1), "记重了"))
