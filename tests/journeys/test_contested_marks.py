@@ -121,6 +121,7 @@ class TestWhatWasRefused:
         field = card(gu, "站点标识").locator("input[data-entry]")
         field.fill("0.5")
         line(gu, "已保存")
+        card(gu, "站点标识").evaluate("card => { card.dataset.limits = '{}'; }")  # so that only the server refuses
         field.fill("0.3")
         line(gu, "1 项没有收")
         with gu.without_network():
