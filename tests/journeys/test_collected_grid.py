@@ -18,14 +18,14 @@ from xiqiao.demo.round_maker import make_rubric
 from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Place, PlaceKind
 
-HEADERS = ("站点", "联系户", "值守", "走访", *("满意", "基本满意", "不满意") * 2)
+HEADERS = ("站点", "联系户", "值守", "走访", "满意", "基本满意", "不满意", "知道", "不知道")
 #: Choice for a column, by its position. A survey takes the two columns after its first.
 CHOICES = {
     1: "党员联系户（次数）",
     2: "开放与值守（次数）",
     3: "老党员与困难群众走访（次数）",
     4: "满意度（连着的 3 列：满意、基本满意、不满意的人数）",
-    7: "知晓率（连着的 3 列：满意、基本满意、不满意的人数）",
+    7: "知晓率（连着的 2 列：知道、不知道的人数）",
 }
 
 
@@ -47,7 +47,7 @@ def begin_with(count):
 def test_office_pastes_five_collected_items_for_a_hundred_stations(walker, house):
     with house.app.app_context():
         names = begin_with(100)
-    rows = [(name, n % 6, n % 3, n % 9, 8 - n % 4, n % 4, 2, 9, 1, 0) for n, name in enumerate(names)]
+    rows = [(name, n % 6, n % 3, n % 9, 8 - n % 4, n % 4, 2, 9, 1) for n, name in enumerate(names)]
 
     lin = walker("lin").open("/rounds/1/collecting")
     lin.follow("各站一起录入")

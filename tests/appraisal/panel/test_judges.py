@@ -21,6 +21,7 @@ from tests.appraisal.rounds.helpers import (
     scoring,
     submitted,
 )
+from tests.appraisal.short import short_round
 from tests.support.cast import one, person
 from tests.support.days import ago, soon
 from xiqiao.accounts.models import Grant
@@ -182,3 +183,11 @@ class TestThePage:
         assert "评委b，东二服务站：大雨 （周小敏登记）" in zhou.open(PANEL).words
         zhou.fill_in(PANEL, f"{PANEL}/judges/2/absences/1/removal")
         assert re.findall(r"未到站 (\d)，计 (\d) 名", zhou.open(PANEL).words) == [("0", "5"), ("1", "4")]
+
+
+def test_adding_a_judge_asks_for_a_name_if_no_account_is_eligible(in_db, lin):
+    with in_db:
+        for candidate in appointable_accounts(loaded(short_round().id), today()):
+            candidate.disabled_at = now()
+            candidate.disabled_reason = "调离"
+    assert lin.client.get("/rounds/1/panel/judges/new").location == "/rounds/1/judge-slips/new"

@@ -52,22 +52,21 @@ def test_deduction_step_and_cap_are_read_from_the_criteria(most, text, per, cap)
         (8, "特色品牌：好的5-8分，一般的2-4分，没有的0分。", K.MANUAL, "只打 0、2、3、4、5、6、7、8 分"),
         (10, "优秀8～10分；合格6～5分；不合格不得分", K.MANUAL, "只打 0、5、6、8、9、10 分"),
         (15, "优15分、良10分、中5分、差0分", K.MANUAL, "只打 0、5、10、15 分"),
-        (10, "优秀得10分，良好得7分，一般得4分，差的不得分", K.TIER, "优秀、良好、一般、差"),
-        (5, "达到80%以上得5分，60%以上得3分，60%以下不得分", K.TIER, "达到80%以上、60%以上、60%以下"),
-        (5, "是否悬挂统一门牌（是5分，否0分）", K.TIER, "是、否"),
+        (10, "优秀得10分，良好得7分，一般得4分，差的不得分", K.TIER, "优秀 10 分、良好 7 分、一般 4 分、差 0 分"),
+        (5, "达到80%以上得5分，60%以上得3分，60%以下不得分", K.TIER, "达到80%以上 5 分、60%以上 3 分、60%以下 0 分"),
+        (5, "是否悬挂统一门牌（是5分，否0分）", K.TIER, "是 5 分、否 0 分"),
         (5, "有制度得2分，有台账得3分", K.MANUAL, "打 0 到 5 分"),
         (15, "共15分。（1）有场所（5分）（2）有标识（5分）（3）有制度上墙（5分）", K.MANUAL, "打 0 到 15 分"),
         (30, "按月开支委会，8分；按季开党员大会，12分；上党课，10分", K.MANUAL, "打 0 到 30 分"),
-        (10, "优秀（10分）、良好（6分）、一般（4分）", K.TIER, "优秀、良好、一般"),
+        (10, "优秀（10分）、良好（6分）、一般（4分）", K.TIER, "优秀 10 分、良好 6 分、一般 4 分"),
         (4, "每开展一场得0.5分，最多得4分", K.COUNT, "每次 0.5，最多 4"),
         (6, "每次得2分，最多计3次", K.COUNT, "每次 2，最多 6"),
         (4, "每开展一场得4分", K.COUNT, "每次 4，最多 4"),
         (6, "满意0.6/人", K.COUNT, "每次 0.6，最多 6"),
         (4, "走访有回应，每人次 0.5 封顶 4", K.COUNT, "每次 0.5，最多 4"),
         (15, "现场访问10人，满意1人得1.5分", K.COUNT, "每次 1.5，最多 15"),
-        (6, "清单具体；A/B/C/D", K.TIER, "A、B、C、D"),
         (4, "未做到不得分", K.YESNO, "做到 4，没做到 0"),
-        (6, "随机访谈20人，满意0.3/人", K.SURVEY, "问 20 人"),
+        (6, "随机访谈20人，满意0.3/人", K.SURVEY, "问 20 人，每人：满意 0.3 分、不满意 0 分"),
     ],
 )
 def test_marking_method_is_read_from_the_criteria(most, text, kind, words):
@@ -88,7 +87,12 @@ OPEN = ("怎么给分？", ["评委打 0 到 1 分", "做到给 1 分，没做�
         ),
         ("好1分，较好1分，差0.5分", None, OPEN),
         ("每场得0.1分，最多得0.5分", None, OPEN),
-        ("看现场", K.DEDUCT, ("每处扣几分？", ["0.5 分", "1 分"])),
+        ("看现场", K.DEDUCT, ("每处扣几分？", ["0.5 分", "1 分", "评委打 0 到 1 分"])),
+        ("优秀、合格、不合格", K.TIER, ("怎么给分？", ["评委打 0 到 1 分", "分 A、B、C、D 四档"])),
+        ("清单具体；A/B/C/D", None, OPEN),
+        ("A、B、C三档，分别得1、0.8、0分", None, OPEN),
+        ("访10人，满意每人0.1分，基本满意每人0.08分", None, OPEN),
+        ("访10人，满意0.1分/人，一般0.05分/人", None, OPEN),
         ("随机访3人", K.SURVEY, ("怎么给分？", ["评委打 0 到 1 分"])),
         ("随机访20人", K.SURVEY, ("怎么给分？", ["评委打 0 到 1 分"])),
     ],
@@ -115,7 +119,7 @@ def test_survey_scale_always_has_a_zero_point_answer(text, answers):
 def test_explicit_indicator_kind_governs_how_criteria_are_read():
     assert read_wording("抽查2次，每次2分", Decimal(4), kind=K.COUNT).scale.per == 2
     assert read_wording("满意率×6", Decimal(6)).scale.step == Decimal("0.01")
-    assert answers_text(read_wording("", Decimal(6), kind=K.SURVEY).scale.answers) == "满意=0.6、基本满意=0.3、不满意=0"
+    assert read_wording("满意0.6/人", Decimal(6), kind=K.SURVEY, people=10).scale.people == 10
     assert read_wording("整洁有序", Decimal(4), kind=K.MANUAL).scale.step == 0.5
     assert read_wording("市级以上表彰加1分", Decimal(5), kind=K.BONUS).scale.per == 1
     assert read_wording("每缺一项扣1分", Decimal(5), kind=K.YESNO).scale == Scale(Decimal(5))

@@ -9,10 +9,10 @@ from flask import request
 from tests.appraisal.rounds.helpers import LINES, rubric_made, scale
 from xiqiao.appraisal.rubric_files.comparison import difference, measures_text
 from xiqiao.appraisal.rubric_files.importer import read_rubric
-from xiqiao.appraisal.rubrics.draft_lines import lines_of
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine, lines_of
 from xiqiao.appraisal.rubrics.drafts import RubricDraft, guessed_category
 from xiqiao.appraisal.rubrics.forms import changed_lines, table_form, with_points
-from xiqiao.appraisal.rubrics.indicators import IndicatorKind
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind, Scale, answers_from
 from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.appraisal.rubrics.versions import lines_to_store, new_indicator, table_errors, table_warnings
 from xiqiao.core.forms import Form
@@ -34,7 +34,7 @@ def test_system_indicator_without_a_source_becomes_a_manual_indicator():
 
 def test_survey_size_is_read_from_the_criteria_or_its_column():
     head = "一级指标,二级指标,评分标准,类型,分值,访问人数\n"
-    lines = lines_in(f"{head}评价,满意度,随机访20人,问卷,10,\n评价,知晓率,入户,问卷,10,5人\n")
+    lines = lines_in(f"{head}评价,满意度,随机访20人，满意0.5/人,问卷,10,\n评价,知晓率,知道2分/人,问卷,10,5人\n")
     assert [(line.scale.people, line.scale.answers[0].points) for line in lines] == [(20, Decimal("0.5")), (5, 2)]
 
 
@@ -77,7 +77,12 @@ def test_editing_a_rubric_line_changes_its_marking_method(app):
         ("甲,门牌,好的得3分，差的得1分,3", {"most": "5"}, "打 0 到 5 分"),
         ("甲,门牌,好的得3分，差的得1分,3", {"figure": "0.5"}, "打 0 到 3 分"),
         ("甲,门牌,看现场,6", {"answer": "1", "most": "8"}, "做到 8，没做到 0"),
-        ("甲,门牌,看现场,6", {"answer": "1", "kind": "tier"}, "A、B、C、D"),
+        ("甲,门牌,看现场,6", {"answer": "1", "kind": "tier"}, "A 6 分、B 3.96 分、C 1.98 分、D 0 分"),
+        ("甲,门牌,好、中、差,6,分档", {"answer": "1"}, "A 6 分、B 3.96 分、C 1.98 分、D 0 分"),
+        ("甲,门牌,好、中、差,6,分档", {"answer": "0", "kind": "tier"}, "A 6 分、B 3.96 分、C 1.98 分、D 0 分"),
+        ("甲,门牌,好、中、差,6,分档", {"most": "6"}, "打 0 到 6 分"),
+        ("甲,门牌,看现场,6,扣分", {"most": "6"}, "打 0 到 6 分"),
+        ("甲,门牌,看现场,6,扣分", {"figure": "3"}, "每处扣 3"),
         ("甲,门牌,看现场,6", {"answer": "0", "figure": "2"}, "打 0 到 6 分"),
         ("甲,门牌,看现场,6", {"answer": "0", "figure": "7"}, ["第 1 项“门牌”满分 6 分，每次不能多于 6 分。"]),
         ("甲,门牌,每处扣3分,10", {"kind": "manual", "most": "2"}, "打 0 到 2 分"),
@@ -151,3 +156,11 @@ class TestAVersion:
             "序号“1”出现了 2 次。",
             "各项分值（权重）加起来是 40，应当正好 100。",
         ]
+
+
+def test_default_answers_of_an_earlier_release_become_no_limit():
+    def limits(answers):
+        scale = Scale(Decimal(6), people=10, answers=answers_from(answers))
+        return DraftLine("1", "甲", "满意度", IndicatorKind.SURVEY, scale).with_known_limits.scale.limits
+
+    assert [limits("满意=0.6、基本满意=0.3、不满意=0"), limits("满意=0.6、不满意=0")] == [set(), {"answers"}]

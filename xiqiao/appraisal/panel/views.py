@@ -23,7 +23,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.fields import ReadBy, ReadByTown, TicksField, choices, not_blank, text_field
 from xiqiao.core.forms import Form, ReasonForm, form_view, reason_form
 from xiqiao.core.lookups import find_or_404
-from xiqiao.core.pages import render_page
+from xiqiao.core.pages import redirect_to, render_page
 from xiqiao.core.text.lists import grouped_rows
 
 NO_CHAIR = 0
@@ -75,6 +75,8 @@ def show(round_id: int) -> Response:
 def appoint(round_id: int) -> Response:
     round_ = round_for(round_id, "read_panel", "keep_rounds")
     accounts = {account.id: account for account in appointable_accounts(round_, today())}
+    if not accounts:
+        return redirect_to("judge_slip.add", round_id=round_id)
     form = AppointForm()
     labels = [(account_id, _account_label(account)) for account_id, account in accounts.items()]
     form.accounts.choices = choices(labels)

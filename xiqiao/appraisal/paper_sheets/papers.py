@@ -8,7 +8,7 @@ from xiqiao.appraisal.paper_sheets.actions import PaperSheet
 from xiqiao.appraisal.rubric_files.table_reading import DEFAULT_HEADING
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
+from xiqiao.appraisal.sheets.models import ScoreSheet
 from xiqiao.appraisal.sheets.queries import items_to_mark, reopened_ids, sheet_indicators, sheets_of
 from xiqiao.appraisal.sheets.seats import stations_to_score
 from xiqiao.core.authority import may, require_user
@@ -66,8 +66,9 @@ def blank_sheets(round_: Round, *, judge_id: int | None, station_id: int | None)
     judges = [judge for judge in judges_to_print(round_) if judge_id in (None, judge.id)]
     indicators = sheet_indicators(round_)
     ids_to_mark = grouped_rows(db.session.execute(items_to_mark(round_.id)))
-    drafts = sheets_of(round_).where(ScoreSheet.is_effective, ScoreSheet.state == SheetState.DRAFT)
-    returned = {(sheet.judge_id, sheet.station_id): sheet for sheet in db.session.scalars(drafts) if sheet.is_returned}
+    begun = db.session.scalars(sheets_of(round_).where(ScoreSheet.is_effective)).all()
+    returned = {(sheet.judge_id, sheet.station_id): sheet for sheet in begun if sheet.is_draft and sheet.is_returned}
+    submitted = {(sheet.judge_id, sheet.station_id) for sheet in begun if not sheet.is_draft}
     sheets = []
     for judge in judges:
         for station in stations_to_score(judge):
@@ -87,6 +88,9 @@ def blank_sheets(round_: Round, *, judge_id: int | None, station_id: int | None)
     sheets = [blank for blank in sheets if not blank.paper.stays_on_screen]
     if not sheets:
         raise RuleBroken("所选的评委和站点没有要重评的纸质评分表。在手机或电脑上提交过的，退回以后请本人在原处重评。")
+    if station_id is None:
+        sheets = [blank for blank in sheets if (blank.paper.judge.id, blank.paper.station.id) not in submitted]
+        refuse(None if sheets else "这些评分表都已经提交，不用再打印。")
     if len(sheets) > MOST_SHEETS:
         raise RuleBroken(f"一共 {len(sheets)} 张，一次最多打印 {MOST_SHEETS} 张。请选一位评委或者一个站点。")
     return sheets

@@ -5,7 +5,15 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from xiqiao.appraisal.rubrics.criteria import PROPOSED_STEP, PROPOSED_TIERS, WordingReading, normalised, read_wording
+from xiqiao.appraisal.rubrics.criteria import (
+    PROPOSED_STEP,
+    PROPOSED_TIERS,
+    WordingReading,
+    normalised,
+    people_in,
+    read_wording,
+)
+from xiqiao.appraisal.rubrics.entries import points_of
 from xiqiao.appraisal.rubrics.indicators import (
     ADJUSTMENT_KINDS,
     LIMIT_MEASURES,
@@ -102,6 +110,9 @@ class DraftLine:
         """Return the line with its missing kind and measures parsed from its text, if that is unambiguous."""
         if not self.is_unclear:
             return self
+        if self.scale.answers and not self.scale.people and (people := people_in(normalised(self.text))):
+            scale = replace(self.scale, people=people)
+            return replace(self, kind=self.kind or IndicatorKind.SURVEY, scale=scale).as_worded
         reading = self.reading
         if reading.question:
             kind = next((kind for name, kind in KINDS_BY_MEASURE.items() if getattr(self.scale, name)), None)
@@ -131,6 +142,11 @@ class DraftLine:
             if getattr(self.scale, name) not in (getattr(reading.scale, name), None, (), PROPOSED_TIERS)
         )
         defaults = {"step"} if self.scale.step == PROPOSED_STEP else set()
+        # Those releases gave these answers to a survey that named none.
+        share = self.scale.most / (self.scale.people or 1)
+        answers = [(answer.label, answer.points) for answer in self.scale.answers]
+        if answers == [("满意", share), ("基本满意", share / 2), ("不满意", 0)]:
+            defaults.add("answers")
         return replace(self, scale=replace(self.scale, limits=limits - defaults))
 
     @property
@@ -248,7 +264,9 @@ def marking_text(kind: IndicatorKind, scale: Scale) -> str:
         case IndicatorKind.YESNO:
             return f"做到 {most}，没做到 0"
         case IndicatorKind.TIER:
-            return "、".join(tier.label for tier in scale.tiers)
+            labels = [tier.label for tier in scale.tiers]
+            return "、".join(f"{label} {points_text(points_of(kind, scale, label))} 分" for label in labels)
         case IndicatorKind.SURVEY:
-            return f"问 {scale.people} 人"
+            answers = "、".join(f"{answer.label} {points_text(answer.points)} 分" for answer in scale.answers)
+            return f"问 {scale.people} 人，每人：{answers}"
     return kind.label
