@@ -6,6 +6,7 @@ from tests.calendar.helpers import published
 from tests.support.cast import member
 from xiqiao.calendar.models import Answer, Arrival, Audience, Reply, SignUp
 from xiqiao.calendar.replies.actions import reply
+from xiqiao.calendar.replies.seats import assign_seats
 from xiqiao.calendar.replies.sign_ups import sign_up, withdraw
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -47,7 +48,8 @@ def replies(event):
 
 
 def states(event):
-    """Name → where the person stands, in the order of asking."""
+    """Name → where the person stands, in the order of asking, as after a commit."""
+    assign_seats(now())
     found = sorted(rows(SignUp, event), key=lambda row: row.number)
     return {db.session.get(Member, row.member_id).name: row.state.value for row in found}
 

@@ -56,7 +56,7 @@ def place_at_an_event():
 
 def place_in_a_queue():
     event = activity("李丽华", NAME)
-    return Relation(event_pages(event, "/replies"), f"{NAME} 已退出", *event_pages(event, "/replies"))
+    return Relation(event_pages(event, "/replies"), f"{NAME} 不在范围内", *event_pages(event, "/replies"))
 
 
 def reply_to_a_party_day():

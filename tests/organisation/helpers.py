@@ -4,6 +4,7 @@ from sqlalchemy import update
 
 from tests.members.people import enrol
 from tests.support.cast import account, unit
+from xiqiao.calendar.events.halls import renew_halls
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.organisation.actions import create_unit, edit_unit, move_unit
@@ -42,6 +43,8 @@ def remove_halls():
     """Change all 党群服务站 into another kind of place, so that a merger announces no new venue that outlives its undo."""
     other_kind = next(kind for kind in PlaceKind if kind not in HALL_KINDS)
     db.session.execute(update(Place).where(Place.kind.in_(HALL_KINDS)).values(kind=other_kind))
+    renew_halls()
+    db.session.flush()
 
 
 def elect(place, began_on, due_on=None):

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from typing import Any
 
 from flask import url_for
-from sqlalchemy import ColumnElement, Select, and_, exists, func, select, union, union_all
+from sqlalchemy import ColumnElement, Select, and_, select, union, union_all
 from sqlalchemy.orm import joinedload
 
 from xiqiao.accounts.grants.manager_reminders import manager_source
@@ -15,7 +15,7 @@ from xiqiao.calendar.artworks.models import Artwork
 from xiqiao.calendar.bulk.queries import lacking_events
 from xiqiao.calendar.days.holidays import HOLIDAYS, missing_festivals
 from xiqiao.calendar.days.texts import near_day_text, time_text
-from xiqiao.calendar.events.halls import OPEN_PLACE, own_halls
+from xiqiao.calendar.events.halls import NO_HALL, OPEN_PLACE
 from xiqiao.calendar.guides.actions import month_without_guide
 from xiqiao.calendar.joint_days import awaits_answer_of, is_replaced, leaves_host_without_day, stays_apart, was_given_up
 from xiqiao.calendar.models import (
@@ -45,8 +45,7 @@ from xiqiao.core.storage.subqueries import is_among
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.members.models import Member
 from xiqiao.organisation.queries import ids_inside
-from xiqiao.resources.halls import HALL_KINDS
-from xiqiao.resources.models import Lecturer, Place
+from xiqiao.resources.models import Lecturer
 from xiqiao.rulebook.queries import in_force
 
 #: The State Council announces a year's days off in the November before it.
@@ -177,19 +176,14 @@ def _served_party_days(account: Account) -> Iterator[TodoItem]:
 
 @built_once
 def _soon_without_own_hall(account: Person, on: date) -> Select[Event]:
-    """Select the next days' events of a series that have no listed place, and whose unit has no hall that day."""
-    is_open = Event.day.between(func.coalesce(Place.opened_on, Event.day), func.coalesce(Place.closed_on, Event.day))
-    has_hall = exists().where(Place.unit_id == Event.unit_id, Place.kind.in_(HALL_KINDS), is_open)
     is_soon = and_(Event.day.between(on, on + REPLY_AHEAD), Event.state.in_(PUBLISHED_STATES))
     is_served = Event.unit_id.in_(local_units_looked_after(account, on))
-    events = select(Event).where(is_served, is_soon, Event.series_id.is_not(None), Event.place_id.is_(None), ~has_hall)
+    events = select(Event).where(is_served, is_soon, Event.hall_id == NO_HALL)
     return events.options(joinedload(Event.unit)).order_by(Event.day, Event.id)
 
 
 def _open_places(account: Account) -> Iterator[TodoItem]:
-    events = db.session.scalars(_soon_without_own_hall(account, today())).all()
-    halls = own_halls(events)
-    events = [event for event in events if halls.get(event.id) == OPEN_PLACE and event.is_coming(now())]
+    events = [event for event in db.session.scalars(_soon_without_own_hall(account, today())) if event.is_coming(now())]
     lines = [
         calendar_todo(
             title=f"{OPEN_PLACE}：{event.title}",

@@ -9,10 +9,12 @@ from datetime import datetime
 from sqlalchemy import or_, select
 
 from xiqiao.calendar.days.texts import period_text
+from xiqiao.calendar.events.halls import choose_halls
 from xiqiao.calendar.events.open_days import reopen_day
 from xiqiao.calendar.models import Event, EventState
+from xiqiao.calendar.replies.seats import assign_seats
 from xiqiao.core.clock import local_day
-from xiqiao.core.db import db
+from xiqiao.core.db import db, has_row
 from xiqiao.imports.models import StagedRow
 from xiqiao.meetings.workflow.recorded_days import follow_host_record
 from xiqiao.members.facts import GUEST_STAYS
@@ -25,6 +27,14 @@ def repair_stored_data(at: datetime) -> None:
     _return_guests_to_their_branches(at)
     _reopen_converted_days(at)
     _give_recorded_days(at)
+    _store_halls()
+    assign_seats(at)  # moves could overbook an event
+
+
+def _store_halls() -> None:
+    """Store the halls that were computed for each page. Once any is stored, past events must keep their places."""
+    if not has_row(select(Event.id).where(Event.hall_id.is_not(None))):
+        choose_halls(db.session.scalars(select(Event).where(Event.series_id.is_not(None))).all())
 
 
 def _return_guests_to_their_branches(at: datetime) -> None:

@@ -48,6 +48,5 @@ def watching_halls(by: Person | None) -> Iterator[None]:
     finally:
         db.session.info["is_watching_halls"] = False
     db.session.flush()
-    after = halls_by_unit()
-    if after != before:
-        halls_changed.send(before=before, after=after, by=by)
+    if halls_by_unit() != before:
+        halls_changed.send(before=before, by=by)

@@ -7,8 +7,9 @@ from sqlalchemy import exists
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.rubrics.models import PLACE_KINDS
-from xiqiao.calendar.models import Event
+from xiqiao.calendar.events.series import has_monthly_series
 from xiqiao.core.authority import may
+from xiqiao.core.clock import today
 from xiqiao.core.db import Model, db, is_true
 from xiqiao.meetings.models import Meeting
 from xiqiao.members.models import Member
@@ -34,9 +35,10 @@ def main_jobs() -> list[MainJob]:
 
 def _calendar_job() -> MainJob:
     title = "主题党日日历"
-    if _has_any(Event):
+    if has_monthly_series(today()):
         return MainJob(title)
-    return _job(title, "还差第一次活动，不用名册", action="安排活动", rule="plan_events", url=url_for("event.new"))
+    lack = "还差每月的日子，不用名册"
+    return _job(title, lack, action="安排每月的主题党日", rule="plan_events", url=url_for("series.new", party_days="y"))
 
 
 def records_job() -> MainJob:

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from tests.calendar.answers import enter, leave, member
+from tests.calendar.answers import enter, member
 from tests.calendar.helpers import at, drawn_up, events_of, invited, lecturer_named, published, whole_days
 from tests.support.actions import cancel_event, plan_event
 from tests.support.cast import one, unit
@@ -103,7 +103,7 @@ def test_personal_calendar_shows_a_party_group_meeting_only_to_group_members(con
 
 
 @pytest.mark.both_engines
-def test_personal_calendar_shows_an_open_event_only_to_its_lecturer_and_registrants(repeat):
+def test_personal_calendar_shows_a_monthly_day_with_sign_up_to_everybody(repeat):
     series = repeat(
         "西樵镇",
         **TWELFTH | {"until": date(2030, 4, 30)},
@@ -115,9 +115,7 @@ def test_personal_calendar_shows_an_open_event_only_to_its_lecturer_and_registra
     enter(event, "李丽华")
     enter(event, "何炳坤")  # in the queue
     enter(next_event, "麦小苗")
-    assert [own_ids(name) for name in ("何炳坤", "温家兴", "麦小苗")] == [[event.id], [event.id], []]
-    leave(event, "何炳坤")
-    assert own_ids("何炳坤") == []
+    assert [own_ids(name) for name in ("何炳坤", "温家兴", "麦小苗")] == [[event.id]] * 3
 
 
 def test_available_calendar_scopes_are_listed_with_the_default_first(person):

@@ -193,8 +193,11 @@ def test_replies_of_people_who_are_not_expected_reach_the_clerk_without_changing
         assert "郭美玲" not in notice(phone, event)
         answer(loaded(event.id), "冼婉仪")
         answer(loaded(event.id), "郭美玲")
-        assert ("参加 1 郭美玲" in notice(phone, event).words, "冼婉仪" in notice(phone, event)) == (True, False)
-        assert (expected in feng.open(path).words, "参加 2，" in feng.open(path).words) == (True, True)
+        assert ("应到以外 1 郭美玲参加" in notice(phone, event).words, "冼婉仪" in notice(phone, event)) == (
+            True,
+            False,
+        )
+        assert (expected in feng.open(path).words, "应到以外参加 2" in feng.open(path).words) == (True, True)
         feng.fill_in(f"{path}/replies", chosen=[member("冼婉仪").id], act="excused")
         words = feng.open(f"{path}/replies").words
         assert ("冼婉仪 应到以外，请假" in words, "郭美玲 应到以外，参加" in words) == (True, True)

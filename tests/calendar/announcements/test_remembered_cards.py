@@ -105,12 +105,12 @@ def test_sign_up_returns_to_the_notice_which_links_to_its_withdrawal(phone, card
     assert f"{path}#reply" in links_on(page)
 
 
-def test_remembering_is_the_only_main_button_of_a_card_until_it_is_pressed(visitor, card, event):
+def test_attending_is_the_only_main_button_of_a_card(visitor, card, event):
     def main_buttons():
         return set(re.findall('class="button primary"[^>]*>(.*?)<', phone.open(f"/c/{card.code}").html))
 
     phone = visitor()
-    assert main_buttons() == {f"我是{HOLDER}，记住我"}
+    assert main_buttons() == {"参加"}
     remember(phone, card)
     assert "参加" in main_buttons()
 

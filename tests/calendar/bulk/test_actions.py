@@ -35,6 +35,7 @@ from xiqiao.calendar.models import Event, EventState, Reply
 from xiqiao.calendar.queries import changes_of
 from xiqiao.calendar.replies.actions import summary_of
 from xiqiao.calendar.replies.participants import expected_people
+from xiqiao.calendar.replies.seats import assign_seats
 from xiqiao.calendar.replies.sign_ups import sign_ups_of
 from xiqiao.calendar.venues import hall_of
 from xiqiao.core.clock import now, today
@@ -150,6 +151,7 @@ def test_undoing_a_move_restores_the_sign_ups_and_queue_of_the_old_day(context):
         act = act_on([event])
         event.capacity += 1
         move_back(act)
+        assign_seats(now())
         assert " ".join(row.state.value for row in sign_ups_of(event)) == queue, "a place was added meanwhile"
 
 

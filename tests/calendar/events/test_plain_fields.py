@@ -22,7 +22,7 @@ CONVERTED = """
 MANAGED = """
     id version uid state reason day last_day day_off layer whose asked_at series_id nominal is_own_way refusal
     is_provisional window_since window_until guide_id sequence feed_revision feed_timestamp created_at created_by_name changed_at published_at
-    told_starts_at told_ends_at batch_id
+    told_starts_at told_ends_at batch_id hall_id
 """
 
 

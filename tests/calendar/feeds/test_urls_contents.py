@@ -7,7 +7,17 @@ import pytest
 
 from tests.calendar.answers import activity, answer, enter, leave, member
 from tests.calendar.feeds.helpers import NAME, read, subscribed
-from tests.calendar.helpers import at, drawn_up, invited, lecturer_named, loaded, published, put_off, whole_days
+from tests.calendar.helpers import (
+    THURSDAYS,
+    at,
+    drawn_up,
+    invited,
+    lecturer_named,
+    loaded,
+    published,
+    put_off,
+    whole_days,
+)
 from tests.support.actions import cancel_event, plan_event
 from tests.support.cast import one
 from tests.support.days import soon
@@ -40,7 +50,16 @@ def planned(repeat):
         published(title="约何炳坤谈话", **invited(NAME)),
         published(title="约别人谈话", **invited("罗耀祥")),
         plan_event(drawn_up("东一", title="草稿")),
-        repeat("东一", title="每月游园", audience_kind=Audience.OPEN, since=today(), on=today(), until=soon(60)),
+        repeat(
+            "东一",
+            title="每周游园",
+            rhythm=THURSDAYS,
+            kinds=("activity",),
+            audience_kind=Audience.OPEN,
+            since=today(),
+            on=today(),
+            until=soon(60),
+        ),
         repeat("东二", title="东二每月", since=today(), on=today(), until=soon(60)),
     ]
     return {event.title for event in made}
@@ -55,7 +74,7 @@ def test_each_feed_kind_contains_the_expected_events(planned):
         (FeedKind.VILLAGE, "樵东村", None, {"樵东村的会", *town}),
         (FeedKind.TOWN, None, None, town),
         (FeedKind.THEME, None, "传红色经典", town - {"全镇的会"}),
-        (FeedKind.THEME, None, "主题党日", {"东一的会", "樵东村的会", "全镇的会", "每月游园"}),
+        (FeedKind.THEME, None, "主题党日", {"东一的会", "樵东村的会", "全镇的会", "每周游园"}),
     ]:
         assert titles(subscribed(kind, unit=unit, about=about)) & planned == expected, (kind, unit, about)
 

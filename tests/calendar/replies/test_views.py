@@ -177,7 +177,6 @@ def test_attendance_lists_show_a_recorder_only_the_members_of_their_own_branch(v
     assert '<td class="long-text">中共西樵镇樵东村东一经济社支部委员会</td>' in sheet, "and no other"
     for page in (phones, sheet, feng.open(path_of(shared, "arrivals"))):
         assert ("何炳坤" in page, "谭永福" in page) == (True, False)
-    feng.post(path_of(shared, "promotion"), status=403)
 
 
 def test_recorder_can_enter_replies_and_arrivals_only_for_own_branch_members(visitor, shared):
@@ -213,10 +212,6 @@ def test_recorder_manages_sign_ups_for_members_even_after_the_deadline(visitor):
     assert logged(about=event)[4:6] == [
         f"冯月好活动 十二月主题党日：{act}（冯月好）" for act in ("黄国权 候补", "罗耀祥 退出报名")
     ]
-    for capacity, text in ((1, "没有人可以递补"), (3, "递补了 1 人。")):
-        event.capacity = capacity
-        feng.fill_in(listed, path_of(event, "promotion"))
-        assert text in feng.open(listed)
     assert "没有这人（名册里没有）" in feng.submit(page, path, status=422, names="罗耀祥、没有这人")
     assert "谭永福不在这次活动的报名范围内" in feng.submit(page, path, status=422, names="谭永福")
     put_off(event, soon(-1))

@@ -14,7 +14,7 @@ from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.models import Audience
 from xiqiao.calendar.reminders.queries import notices_for
 from xiqiao.calendar.replies.own_replies import own_reply
-from xiqiao.calendar.replies.sign_ups import withdraw_departed
+from xiqiao.calendar.replies.seats import assign_seats
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken, refusal_of
@@ -59,11 +59,11 @@ def test_running_period_promises_sign_ups_for_when_its_day_is_fixed(visitor, mon
     assert states(event)["黄国权"] == "confirmed"
 
 
-def test_nightly_job_frees_the_place_of_a_departed_member_on_the_day_itself():
+def test_rule_frees_the_place_of_a_departed_member_on_the_day_itself():
     event = activity("何炳坤", "李丽华", **AFTERNOON)
     leaves("何炳坤", FactKind.DIED)
-    withdraw_departed(at(DAY, "2:00"))
-    assert states(event) == {"何炳坤": "withdrawn", "李丽华": "confirmed"}
+    assign_seats(at(DAY, "2:00"))
+    assert states(event) == {"何炳坤": "skipped", "李丽华": "confirmed"}
 
 
 def test_hours_that_an_event_gets_later_end_its_replies():

@@ -183,5 +183,7 @@ def _answer_in(before: str, after: str, *, is_of_one: bool) -> tuple[Answer | No
         return Answer.ATTEND, ""
     words = f"{before} {after}"
     is_leave = is_of_one and "请假" in words and not NO_OWN_LEAVE.search(words) and not LONGER_NAME.match(after)
-    reason = after.replace("请假", "", 1).strip(" ,.;:、。()-")[:LONGEST_REASON]
+    # Without 请假, words before the name are rather a group's name; 请假人员： is a label.
+    reason = words if "请假" in before and not re.match(r"\W*请假.*:", before) else after
+    reason = reason.replace("请假", "", 1).strip(" ,.;:、。()-")[:LONGEST_REASON]
     return Answer.EXCUSED if is_leave else None, reason

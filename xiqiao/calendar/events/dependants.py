@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-from sqlalchemy import Column, select, union_all
+from sqlalchemy import Column, ColumnElement, exists, or_, select, union_all
 
 from xiqiao.calendar.models import Event
 from xiqiao.core.db import db
@@ -17,6 +17,11 @@ PLANNER_TABLES = ("event_to_file", "tour_day")
 def work_columns() -> list[Column[int]]:
     """Return the columns by which replies, arrivals, files, records and the like refer to an event."""
     return [key.parent for key in keys_to(Event.__table__) if key.parent.table.name not in PLAN_TABLES]
+
+
+def is_in_use() -> ColumnElement[bool]:
+    """SQL: the event has replies, arrivals, files, a record or the like, in this package or a later one."""
+    return or_(*(exists().where(column == Event.id) for column in work_columns()))
 
 
 def responded_ids(event_ids: Collection[int]) -> set[int]:

@@ -1,56 +1,51 @@
 """Own halls of units, which stand for the place of a series that another unit planned for them.
 
-A branch without a hall meets in that of its village, if the village has exactly one.
+A branch without a hall meets in that of its village, if the village has exactly one. The hall is stored whenever the
+event's day or place is written. Until the event is over, `renew_halls` lets it follow the stations and the tree.
 """
 
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
+from typing import Any
 
-from sqlalchemy import ColumnElement, and_, select
+from sqlalchemy import and_, bindparam, inspect, or_, select
+from sqlalchemy.event import listens_for
+from sqlalchemy.orm import Session, joinedload
 
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import Event
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.storage.cache import cached
-from xiqiao.organisation.models import VILLAGES, Unit, first_level_of
-from xiqiao.resources.halls import Hall, HallsByUnit, halls_by_unit
+from xiqiao.core.storage.statements import Rows, built_once
+from xiqiao.core.text.lists import grouped_rows
+from xiqiao.organisation.models import VILLAGES, Unit
+from xiqiao.resources.halls import HALL_KINDS
 from xiqiao.resources.models import Place
 
 #: A series' place that means each unit's own hall: 各支部党群服务站.
 OWN_HALL = re.compile("各.*(服务站|服务中心|活动室|阵地)")
-#: Shown instead of a hall until the unit enters a place.
+#: Shown instead of a hall until the unit enters a place, while `Event.hall_id` is `NO_HALL`.
 OPEN_PLACE = "地点待定"
-_NO_HALL = Hall(0, OPEN_PLACE, date.min, date.max)
+NO_HALL = 0
+#: Attributes of an event after whose change its hall is chosen anew.
+_CAUSES = ("day", "place", "place_id", "place_words", "online", "route", "route_id")
 
 
 def own_halls(events: Iterable[Event]) -> dict[int, str]:
     """Return the name of the hall, or `OPEN_PLACE`, by event id, where the series leaves the place to each unit."""
-    return {event_id: hall.name for event_id, hall in halls_of(events).items()}
+    of_series = [event for event in events if event.series_id]
+    if of_series:
+        db.session.flush()  # stores the halls of changed events
+    hall_ids = {event.id: event.hall_id for event in of_series if event.hall_id is not None}
+    names = place_names() if hall_ids else {}
+    return {event_id: names.get(hall_id, OPEN_PLACE) for event_id, hall_id in hall_ids.items()}
 
 
-def halls_of(events: Iterable[Event], halls: HallsByUnit | None = None) -> dict[int, Hall]:
-    """Return the halls that `own_halls` names, chosen from the present ones unless `halls` are given."""
-    candidates = [event for event in events if event.series_id and not event.place_id and _means_own_hall(event)]
-    if not candidates:
-        return {}
-    series, present_halls = _series_and_halls()
-    halls = present_halls if halls is None else halls
-    village_ids = _village_ids()
-    chosen: dict[int, Hall] = {}
-    for event in candidates:
-        planner_id, place_words = series.get(event.series_id, (None, None))
-        if planner_id != event.unit_id and place_words == event.place_words:
-            own = _open_on(halls.get(event.unit_id, ()), event.day)
-            shared = _open_on(halls.get(village_ids.get(event.unit_id, 0), ()), event.day)
-            chosen[event.id] = own[0] if own else shared[0] if len(shared) == 1 else _NO_HALL
-    return chosen
-
-
-def may_meet_in_halls_of(unit_ids: Collection[int]) -> ColumnElement[bool]:
-    """SQL: `halls_of` may choose a hall of one of these units for the event."""
-    inner_ids = [unit_id for unit_id, village_id in _village_ids().items() if village_id in unit_ids]
-    return and_(Event.unit_id.in_([*unit_ids, *inner_ids]), Event.series_id.is_not(None), Event.place_id.is_(None))
+@cached(Place)
+def place_names() -> Mapping[int, str]:
+    return dict(db.session.execute(select(Place.id, Place.name)).all())
 
 
 def has_open_place(event: Event) -> bool:
@@ -65,29 +60,87 @@ def local_place_text(event: Event) -> str:
 
 def venue_address(event: Event) -> str:
     """Return the 地址 of the event's listed place, or of the hall that stands for it; "" if there is none."""
-    hall = halls_of([event]).get(event.id)
-    place = db.session.get(Place, hall.place_id) if hall else event.place
+    place = db.session.get(Place, event.hall_id) if event.hall_id else event.place
     return place.address if place else ""
 
 
-def _open_on(halls: Iterable[Hall], day: date) -> list[Hall]:
-    return [hall for hall in halls if hall.first_day <= day <= hall.last_day]
+@listens_for(db.session, "before_flush")
+def _choose_halls_of_changed_events(session: Session, *_: object) -> None:
+    events = [row for row in (*session.new, *session.dirty) if isinstance(row, Event) and row.series_id]
+    choose_halls([event for event in events if any(inspect(event).attrs[name].history.added for name in _CAUSES)])
 
 
-@cached(Unit)
-def _village_ids() -> Mapping[int, int]:
-    """Return the id of the village or community of each unit that lies in one."""
-    units = db.session.execute(select(Unit.id, Unit.path, Unit.kind)).all()
-    villages = {unit.path: unit.id for unit in units if unit.kind in VILLAGES}
-    return {unit.id: village_id for unit in units if (village_id := villages.get(first_level_of(unit.path)))}
+def choose_halls(events: Sequence[Event]) -> None:
+    """Set `hall_id` of these events of series."""
+    candidates = list(filter(_means_own_hall, events))
+    for event in events:
+        event.hall_id = None
+    if not candidates:
+        return
+    series = {row.id: row for row in db.session.execute(_series(), {"ids": [*{event.series_id for event in events}]})}
+    candidates = [
+        event
+        for event in candidates
+        if (row := series.get(event.series_id))
+        and row.unit_id != event.unit_id
+        and row.place_words == event.place_words
+    ]
+    for event, hall_id in zip(candidates, _hall_ids(candidates), strict=True):
+        event.hall_id = hall_id
+
+
+def renew_halls() -> dict[Event, int]:
+    """Give the events that are not over their present halls. Return the changed ones, with the former `hall_id`."""
+    coming = select(Event.id, Event.unit_id, Event.day, Event.hall_id).where(Event.hall_id.is_not(None))
+    rows = db.session.execute(coming.where(Event.ends_at > now())).all()
+    changes = {row.id: (row.hall_id, new) for row, new in zip(rows, _hall_ids(rows), strict=True) if row.hall_id != new}
+    changed = select(Event).where(Event.id.in_(changes)).options(joinedload(Event.unit)).order_by(Event.day, Event.id)
+    old_ids = {}
+    for event in db.session.scalars(changed).all() if changes else ():
+        old_ids[event], event.hall_id = changes[event.id]
+    return old_ids
+
+
+def _hall_ids(events: Sequence[Any]) -> list[int]:
+    """Return the hall for each of these events, or rows with `unit_id` and `day`."""
+    rows = db.session.execute(_halls(), {"ids": [*{event.unit_id for event in events}]}) if events else ()
+    halls = grouped_rows((row.user_id, row) for row in rows)
+    hall_ids = []
+    for event in events:
+        usable = [
+            row
+            for row in halls[event.unit_id]
+            if (row.opened_on or date.min) <= event.day <= (row.closed_on or date.max)
+        ]
+        own = [row for row in usable if row.unit_id == event.unit_id]
+        hall_ids.append(own[0].id if own else usable[0].id if len(usable) == 1 else NO_HALL)
+    return hall_ids
 
 
 def _means_own_hall(event: Event) -> bool:
-    return bool(OWN_HALL.fullmatch(event.place_words)) or not (event.place_words or event.online or event.route_id)
+    # Before a flush, a relationship that was set is newer than its column.
+    place = vars(event).get("place", event.place_id)
+    route = vars(event).get("route", event.route_id)
+    return not place and (
+        bool(OWN_HALL.fullmatch(event.place_words)) or not (event.place_words or event.online or route)
+    )
 
 
-@cached(Series, Place)
-def _series_and_halls() -> tuple[Mapping[int | None, tuple[int, str]], HallsByUnit]:
-    """Return planner and place words of each series without a listed place, and the halls by unit, oldest first."""
-    series = db.session.execute(select(Series.id, Series.unit_id, Series.place_words).where(Series.place_id.is_(None)))
-    return {row.id: (row.unit_id, row.place_words) for row in series}, halls_by_unit()
+@built_once
+def _series() -> Rows:
+    series = select(Series.id, Series.unit_id, Series.place_words).where(Series.place_id.is_(None))
+    return series.where(Series.id.in_(bindparam("ids", expanding=True)))
+
+
+@built_once
+def _halls() -> Rows:
+    """Select the halls of units (`user_id`) and of their villages, the oldest first."""
+    user = Unit.__table__.alias("hall_user")
+    is_village = and_(Unit.kind.in_(VILLAGES), user.c.path.startswith(Unit.path))
+    return (
+        select(user.c.id.label("user_id"), Place.id, Place.unit_id, Place.opened_on, Place.closed_on)
+        .join_from(user, Unit, or_(Unit.id == user.c.id, is_village))
+        .join(Place, Place.unit_id == Unit.id)
+        .where(user.c.id.in_(bindparam("ids", expanding=True)), Place.kind.in_(HALL_KINDS))
+        .order_by(Place.id)
+    )

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
-from sqlalchemy import CheckConstraint, ForeignKey, Index, Select, String, func, or_, select, true
+from sqlalchemy import CheckConstraint, ColumnElement, ForeignKey, Index, Select, String, and_, func, or_, select, true
 from sqlalchemy.orm import Mapped, composite, joinedload, mapped_column, relationship
 
 from xiqiao.audit.record import actor_name
@@ -12,15 +12,16 @@ from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.recurrence import Occurrence, Repeat, RepeatRule, Schedule, last_day_of
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.calendar.events.plan import Plan, write_shared_values
-from xiqiao.calendar.models import OPEN_STATES, Audience, Event, EventState, Kind, Planned, Theme
+from xiqiao.calendar.models import OPEN_STATES, PARTY_DAY, Audience, Event, EventState, Kind, Planned, Theme
 from xiqiao.calendar.settings import MONTHS_AHEAD
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import start_of_day
 from xiqiao.core.dates import later
-from xiqiao.core.db import Model, Reference, Versioned, db, link_table
+from xiqiao.core.db import Model, Reference, Versioned, db, has_row, is_not_before, link_table
 from xiqiao.core.display.formatting import day as day_text
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.lookups import one_or_404
+from xiqiao.core.storage.cache import cached
 from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.times.times_of_day import clock_of
 from xiqiao.members.models import Member
@@ -43,6 +44,7 @@ DAYS_LISTED = 53
 DATES_PREVIEWED = 12
 #: Most titles of similar events in a preview.
 SIMILAR_PREVIEWED = 3
+MONTHLY = (Repeat.MONTHLY_DAY, Repeat.MONTHLY_WEEKDAY)
 
 
 class Series(Model, Planned, Versioned):
@@ -121,6 +123,12 @@ class Series(Model, Planned, Versioned):
         return f"{self.rhythm.as_text()} {clock_of(self.starts_minute)}–{clock_of(self.ends_minute)}"
 
     @property
+    def gives_party_days(self) -> bool:
+        """Return the same as `is_monthly_party_day`."""
+        is_party_day = any(kind.key == PARTY_DAY for kind in self.kinds)
+        return is_party_day and self.repeat in MONTHLY and self.audience is not Audience.INVITED
+
+    @property
     def is_empty(self) -> bool:
         """Return whether the series was ended or replaced before it began."""
         return self.until is not None and self.until < self.since
@@ -135,6 +143,19 @@ class Series(Model, Planned, Versioned):
     def overlaps(self, since: date, until: date | None) -> bool:
         """Return whether the series runs on one of these days. `until` is None for no end."""
         return max(since, self.since) <= min(until or date.max, self.until or date.max)
+
+
+def is_monthly_party_day() -> ColumnElement[bool]:
+    """SQL: the series gives its units a party day in each month."""
+    return and_(
+        Series.repeat.in_(MONTHLY), Series.audience != Audience.INVITED, Series.kinds.any(Kind.key == PARTY_DAY)
+    )
+
+
+@cached(Series, series_to_kind)
+def has_monthly_series(on: date) -> bool:
+    """Return whether any unit has a series of monthly party days that has not ended."""
+    return has_row(select(Series.id).where(is_monthly_party_day(), is_not_before(Series.until, on)))
 
 
 def parts_of(series: Series) -> list[Series]:
@@ -265,14 +286,13 @@ def preview_of(series: Series, today: date, *, replaced: Series | None = None) -
         if not dates:
             raise RuleBroken("这个周期里已经有过一次，以后没有日期了。", "since")
     days = [occurrence.actual.day for occurrence in dates]
-    is_monthly = series.repeat in (Repeat.MONTHLY_DAY, Repeat.MONTHLY_WEEKDAY)
     is_in_months = Event.day.between(days[0].replace(day=1), last_day_of(days[-1].year, days[-1].month))
     unit_count = func.count(Event.unit_id.distinct())
     similar = (
         select(Event.title, unit_count)
         .where(
-            Event.unit_id.in_([unit.id for unit in series.units]),
-            is_in_months if is_monthly else Event.day.in_(days),
+            Event.unit_id.in_([unit.id for unit in (series.unit, *series.units)]),
+            is_in_months if series.repeat in MONTHLY else Event.day.in_(days),
             Event.state != EventState.CANCELLED,
             Event.kinds.any(Kind.id.in_([kind.id for kind in series.kinds])),
             Event.series_id.is_distinct_from(replaced.id) if replaced else true(),

@@ -97,12 +97,14 @@ def _search_of(form: Any, unit: Unit | None, event: Event | None) -> DaySearch:
         lecturer_id = id_of((form.topic.data or "").partition(":")[0])
     audience = values.get("audience", event and event.audience)  # `PickerQuery` has it as text
     is_for_units = audience in (None, "", Audience.UNITS, Audience.UNITS.value)
+    keeps_hall = event and values.get("place_words", event.place_words) == event.place_words
     return DaySearch(
         audience_units=_audience_of(form, unit, event) if is_for_units else [],
-        place_id=values.get("place_id", event and event.place_id),
+        place_id=values.get("place_id", event and event.place_id) or (event.hall_id if event and keeps_hall else None),
         lecturer_id=lecturer_id,
         minutes=minutes,
         except_id=event.id if event else None,
+        series_id=event.series_id if event else None,
     )
 
 

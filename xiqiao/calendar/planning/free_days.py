@@ -19,7 +19,7 @@ from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.labels import DaySign, signs_of
 from xiqiao.calendar.days.texts import last_evening, time_text_on
 from xiqiao.calendar.days.working_days import days_between, is_working_day
-from xiqiao.calendar.events.bookings import bookings
+from xiqiao.calendar.events.bookings import bookings, events_with
 from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Event, event_to_invitee
 from xiqiao.calendar.settings import CAMPAIGN_LENGTH
 from xiqiao.calendar.viewers import Viewer
@@ -51,8 +51,9 @@ class DaySearch:
     lecturer_id: int | None = None
     #: Start and end, in minutes after midnight.
     minutes: tuple[int, int] = (0, MINUTES_PER_DAY)
-    #: Id of the event itself, if it is stored already.
+    #: Ids of the event itself and of its series, if it is stored already.
     except_id: int | None = None
+    series_id: int | None = None
 
 
 @dataclass(frozen=True)
@@ -202,13 +203,14 @@ def _clashes_of_bookings(search: DaySearch, viewer: Viewer, since: date, until: 
     """Yield events that take the place or the lecturer at these hours. One of several days takes its days whole."""
     starts, ends = search.minutes
     in_time = (Event.day <= until, Event.last_day >= since, Event.id.is_distinct_from(search.except_id))
-    for event, may_read in bookings(viewer, *in_time, place_id=search.place_id, lecturer_id=search.lecturer_id):
+    uses = events_with(*in_time, place_id=search.place_id, lecturer_id=search.lecturer_id, series_id=search.series_id)
+    for event, may_read in bookings(viewer, uses):
         last = last_evening(event)
         is_overlapping = event.starts_at < at_minute(event.day, ends) and event.ends_at > at_minute(event.day, starts)
         if event.day == last and not is_overlapping:
             continue
         text = f"{time_text_on(event, event.day)} {event.title if may_read else '已有安排'}"
-        if event.place_id and event.place_id == search.place_id:
+        if event.venue_id and event.venue_id == search.place_id:
             yield Clash(event.day, last, subject=PLACE, text=text, mark="满")
         if event.lecturer_id and event.lecturer_id == search.lecturer_id:
             yield Clash(event.day, last, subject=LECTURER, text=text, mark="满")

@@ -12,7 +12,7 @@ from sqlalchemy.orm import joinedload
 from xiqiao.calendar.announcements.card_schedule import DAYS_ON_CARD, is_closed
 from xiqiao.calendar.days.texts import event_time_text, month_day
 from xiqiao.calendar.events.announcing import is_first_place, tell_change
-from xiqiao.calendar.events.halls import halls_of, may_meet_in_halls_of
+from xiqiao.calendar.events.halls import OPEN_PLACE, own_halls, renew_halls
 from xiqiao.calendar.feeds.revisions import is_in_feeds, revise_entries
 from xiqiao.calendar.models import Change, Event, EventState
 from xiqiao.core.authority import Person
@@ -43,24 +43,22 @@ class _Move(NamedTuple):
     has_new_place: bool
 
 
-def announce_new_halls(_sender: object, *, before: HallsByUnit, after: HallsByUnit, by: Person | None) -> None:
+def announce_new_halls(_sender: object, *, before: HallsByUnit, by: Person | None) -> None:
     """Tell the participants of the events on cards that now meet elsewhere, and name these events to the editor.
 
-    Other events, and those whose hall was only renamed, just count as changed in feeds.
+    Other events just count as changed in feeds.
     """
-    unit_ids = {unit_id for unit_id in (*before, *after) if before.get(unit_id) != after.get(unit_id)}
-    candidates = select(Event).where(may_meet_in_halls_of(unit_ids), is_in_feeds()).options(joinedload(Event.unit))
-    events = {event.id: event for event in db.session.scalars(candidates.order_by(Event.day, Event.id))}
-    old_halls = halls_of(events.values(), before)
+    old_names = {hall.place_id: hall.name for halls in before.values() for hall in halls}
+    old_ids = renew_halls()
+    new_names = own_halls(old_ids)
     moves = []
     revised_ids = []
-    for event_id, new in halls_of(events.values(), after).items():
-        event = events[event_id]
-        old = old_halls[event_id]
-        if old.place_id != new.place_id and _is_on_cards(event):
-            moves.append(_Move(event, new.name, f"{old.name} → {new.name}", not is_first_place(event, old.name)))
-        elif old.name != new.name:
-            revised_ids.append(event_id)
+    for event, old_id in old_ids.items():
+        old, new = old_names.get(old_id, OPEN_PLACE), new_names[event.id]
+        if _is_on_cards(event):
+            moves.append(_Move(event, new, f"{old} → {new}", not is_first_place(event, old)))
+        else:
+            revised_ids.append(event.id)
     _announce(moves, revised_ids, by)
 
 
@@ -105,11 +103,11 @@ def _places_by_date(unit_ids: Sequence[int]) -> dict[tuple[int, _Occasion], tupl
     query = select(Event).where(Event.unit_id.in_(unit_ids), Event.series_id.is_not(None), is_in_feeds())
     query = query.where(Event.state != EventState.CANCELLED).order_by(Event.day, Event.id)
     events = db.session.scalars(query.options(joinedload(Event.unit), joinedload(Event.place))).all()
-    halls = {key: _Location(hall.place_id, hall.name) for key, hall in halls_of(events).items()}
+    halls = own_halls(events)
     return {
         (event.unit_id, (event.series_id, event.nominal)): (
             event,
-            halls.get(event.id) or _Location(event.place_id or 0, event.place_text),
+            _Location(event.venue_id or 0, halls.get(event.id) or event.place_text),
         )
         for event in events
     }

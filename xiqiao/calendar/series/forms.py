@@ -21,9 +21,10 @@ from xiqiao.calendar.events.fields import (
 from xiqiao.calendar.events.queries import branches_below, units_by_ids, units_to_join
 from xiqiao.calendar.events.series import Series, SeriesPreview, new_series
 from xiqiao.calendar.models import PARTY_DAY, Audience
+from xiqiao.calendar.series.holders import holding_branches
 from xiqiao.calendar.settings import USUAL_MINUTES
 from xiqiao.calendar.themes.queries import kind_of
-from xiqiao.core.clock import start_of_day
+from xiqiao.core.clock import now, start_of_day
 from xiqiao.core.dates import WEEKDAYS
 from xiqiao.core.exceptions import RuleBroken, refusals
 from xiqiao.core.fields import DayField, TicksField, choices, enum_field, not_blank, of_enum, text_field
@@ -160,7 +161,11 @@ def series_from(form: SeriesForm, unit: Unit) -> Series:
     is_for_all_branches = ALL_BELOW in form.units.data
     if is_for_all_branches:
         form.units.data = [ALL_BELOW]
-    units = (branches_below(unit) or [unit]) if is_for_all_branches else units_by_ids(form.units.data)
+    units = (
+        (holding_branches(unit, form.old_series, now()) or [unit])
+        if is_for_all_branches
+        else units_by_ids(form.units.data)
+    )
     midnight = start_of_day(form.since.data)  # a series ignores the times of its sample plan
     return new_series(
         common_plan(form, unit, form.chosen_audience(), starts_at=midnight, ends_at=midnight),
@@ -180,6 +185,11 @@ def series_from(form: SeriesForm, unit: Unit) -> Series:
 def blank_series_values(unit: Unit) -> dict[str, Any]:
     """Return the initial data of the form. Above a branch the holders are left open, to follow the kind."""
     return blank_values(unit) | {"units": [unit.id] if unit.is_branch else [], "wants_reply": True}
+
+
+def party_day_values(unit: Unit) -> dict[str, Any]:
+    """Return the further initial data for somebody who came by the link 安排每月的主题党日."""
+    return {"kinds": [kind_of(PARTY_DAY).id], "place_words": "" if unit.is_branch else "各支部党群服务站"}
 
 
 def series_values(series: Series) -> dict[str, Any]:

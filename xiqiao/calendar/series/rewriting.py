@@ -19,11 +19,11 @@ from xiqiao.calendar.days.recurrence import Occurrence, Repeat, longer_period
 from xiqiao.calendar.days.texts import event_time_text, short_day
 from xiqiao.calendar.events.actions import apply_plan, drop_events
 from xiqiao.calendar.events.announcing import tell_change
-from xiqiao.calendar.events.halls import own_halls
 from xiqiao.calendar.events.series import Series, after_first_period, occurrences, units_served_before
 from xiqiao.calendar.models import OPEN_STATES, Change, Event, EventState
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.calendar.series.events import keep_own_changes, new_series_event, plan_on, publish_with_series, set_window
+from xiqiao.calendar.series.imported_days import replace_imported_days
 from xiqiao.calendar.settings import MONTHS_AHEAD
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
@@ -112,6 +112,8 @@ class Rewriting:
                 by_id=self.by.id if self.by else None,
                 unit_ids=list(later_ids),
             )
+        elif series and old is None and self.by and series.gives_party_days:
+            replace_imported_days(series, dates, by=self.by, at=self.at)
 
     def _old_events(self, unit_ids: Sequence[int]) -> dict[int, list[Event]]:
         """Return each unit's events from `since` on, in the order of their dates."""
@@ -163,8 +165,6 @@ class Rewriting:
 
         An event that is cancelled, held or not after today only joins the new series, and keeps its time.
         """
-        has_new_words = event.place_words != series.place_words
-        old_hall = own_halls([event]).get(event.id, "") if has_new_words else ""
         event.series_id = series.id
         event.nominal = occurrence.nominal
         if self.old_series is None or not is_to_come(event, self.today):
@@ -177,9 +177,7 @@ class Rewriting:
         subject = f"{event.unit.short_name}{short_day(event.day)}的一次"
         try:
             with db.session.begin_nested():
-                apply_plan(
-                    event, new_plan, reason=self.reason, by=self.by, at=self.at, is_by_hand=False, old_hall=old_hall
-                )
+                apply_plan(event, new_plan, reason=self.reason, by=self.by, at=self.at, is_by_hand=False)
                 set_window(event, actual.day, series.window_days)
                 if event.state is EventState.DRAFT and series.is_published:
                     publish_with_series(event, self.at)

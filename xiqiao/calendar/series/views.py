@@ -3,7 +3,7 @@
 from datetime import date
 from types import SimpleNamespace
 
-from flask import Blueprint, Response, url_for
+from flask import Blueprint, Response, request, url_for
 from flask_login import current_user
 from sqlalchemy import select
 
@@ -31,6 +31,7 @@ from xiqiao.calendar.series.forms import (
     SeriesForm,
     blank_series_values,
     fill_series_choices,
+    party_day_values,
     series_from,
     series_values,
 )
@@ -92,7 +93,8 @@ def new() -> Response:
     unit = unit_to_plan_for()
     if unit is None:
         return unit_choice_page("series.new")
-    form = SeriesForm.for_record(SimpleNamespace(**blank_series_values(unit), since=today(), on_day=5))
+    values = blank_series_values(unit) | (party_day_values(unit) if "party_days" in request.args else {})
+    form = SeriesForm.for_record(SimpleNamespace(**values, since=today(), on_day=5))
     fill_series_choices(form, unit)
     if form.validate_and_run(lambda: _preview_or_save(form, unit)) and form.action_result:
         flash_message(f"已安排系列活动：{form.action_result.title}。")

@@ -1,0 +1,170 @@
+"""A party day where it meets sign-up, a joint day, a booked hall, an earlier plan or a merger."""
+
+from datetime import date
+
+import pytest
+from sqlalchemy import select, update
+
+from tests.calendar.answers import activity, answer, enter, states
+from tests.calendar.helpers import THURSDAYS, card_path, edit, events_of, hush, loaded, published, put_off, run_jobs
+from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, plan_of_clerk, plan_of_office
+from tests.members import people
+from tests.organisation.helpers import end
+from tests.support.batches import confirmed
+from tests.support.cast import account, member, unit
+from tests.support.days import ago, soon
+from xiqiao.calendar.bulk.actions import begin_act
+from xiqiao.calendar.bulk.models import ActKind
+from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
+from xiqiao.calendar.events.halls import own_halls
+from xiqiao.calendar.events.series import Series
+from xiqiao.calendar.guides.actions import guide_of
+from xiqiao.calendar.guides.year_topics import own_topics
+from xiqiao.calendar.models import Audience, Event
+from xiqiao.calendar.series.actions import plan_series
+from xiqiao.calendar.viewers import viewer_of_member
+from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
+from xiqiao.members.facts import FactKind
+from xiqiao.members.models import Member
+from xiqiao.resources.actions import add_resource
+from xiqiao.resources.models import Place, PlaceKind
+
+pytestmark = pytest.mark.usefixtures("context")
+
+
+@pytest.mark.both_engines
+def test_joint_day_of_a_series_with_sign_up_is_listed_asks_its_guest_and_has_a_sheet_for_each(repeat, visitor):
+    hush()
+    event = events_of(repeat(since=soon(2), on=today(), until=soon(40)))[0]
+    key, both = event.id, [unit("东一"), unit("西一")]
+    edit(event, audience=Audience.OPEN, capacity=5, co_holders=both[1:], audience_units=both)
+    card = card_path()
+    assert f"{card}/events/{key}/sign-up" in visitor().open(card).html
+    assert loaded(key).day in [row.day for row in own_topics(viewer_of_member(member("何炳坤").id), today())]
+    assert "一起办" in visitor("lin").open(f"/calendar/events/{key}")
+    guest = db.session.scalars(select(Member).filter_by(branch_id=unit("西一").id)).first().name
+    for name in ("何炳坤", guest):
+        enter(loaded(key), name)
+    feng = visitor("feng")
+    assert f"{guest} 西一" in feng.open(f"/calendar/events/{key}/replies").words
+    assert feng.open(f"/calendar/events/{key}/sign-in-sheet").words.count("主持人") == 2
+
+
+def test_weekly_series_with_sign_up_is_on_a_card_only_after_signing_up(repeat, visitor):
+    days = {"since": soon(2), "on": today(), "until": soon(30)}
+    series = repeat(audience_kind=Audience.OPEN, rhythm=THURSDAYS, kinds=("activity",), title="夜校", **days)
+    enter(events_of(series)[0], "何炳坤")
+    assert ["夜校" in visitor().open(card_path(name)) for name in ("何炳坤", "李丽华")] == [True, False]
+
+
+def test_move_over_two_full_times_seats_the_earliest_and_tells_the_others(visitor):
+    event = activity("罗耀祥", "李丽华", capacity=2)
+    key, day = event.id, event.day
+    put_off(event, day, "9:00", "11:00")
+    for name in ("何炳坤", "黄国权"):
+        enter(event, name)
+    put_off(event, day, "9:00", "16:30")
+    assert "不再有名额的，请告诉本人：何炳坤、黄国权。" in visitor("feng").open(f"/calendar/events/{key}/replies")
+    assert "名额有变" in visitor("hebo").open("/calendar/bell")
+    edit(loaded(key), content="带水")
+    assert list(states(loaded(key)).values()) == ["confirmed", "confirmed", "waiting", "waiting"]
+
+
+def test_second_sign_up_for_other_hours_does_not_cost_the_first_seat(visitor):
+    event = activity("罗耀祥", "李丽华", "黄国权", capacity=2)
+    key = event.id
+    put_off(event, event.day, "9:00", "11:00")
+    enter(event, "罗耀祥")
+    put_off(event, event.day)
+    assert "罗耀祥 已报名 第 1 号" in visitor("feng").open(f"/calendar/events/{key}/replies").words
+    assert states(loaded(key))["黄国权"] == "waiting"
+
+
+def test_reply_of_a_hosted_member_is_counted_beside_the_expected_and_all_forms_take_her(visitor):
+    people.enter(member("谭永福"), FactKind.HOSTED, str(ago(2)), place=unit("东一"))
+    event = published(wants_reply=True)
+    path, feng = f"/calendar/events/{event.id}", visitor("feng")
+    answer(event, "谭永福")
+    page = feng.open(path).words.replace(" ", "")
+    assert ("参加0，请假0" in page, "应到以外参加1" in page) == (True, True)
+    path, lin = f"/calendar/events/{published('樵东村', wants_reply=True, audience=['东一']).id}", visitor("lin")
+    assert "名册里没有" not in lin.fill_in(f"{path}/replies", f"{path}/chain", text="1. 因住院请假 谭永福", status=200)
+
+
+@pytest.fixture
+def halls(repeat):
+    """Return a series of 东一 and 东二, and the only hall of their village."""
+    db.session.execute(update(Event).values(place_words="祠堂", hall_id=None))
+    db.session.execute(update(Place).values(closed_on=ago(900), closing_reason="停用", opened_on=None))
+    hall, _ = (
+        add_resource(Place(name=f"{name}站", kind=PlaceKind.SERVICE_STATION, unit=unit(name)), by=None)
+        for name in ("樵东村", "樵西村")
+    )
+    return repeat("西樵镇", units=["东一", "东二"], until=soon(120), place_words="各支部党群服务站"), hall
+
+
+@pytest.mark.both_engines
+def test_clash_with_a_day_of_a_series_warns_on_both_pages_after_an_edit_and_in_bulk(halls, visitor):
+    series, hall = halls
+    *_, earlier, last = events_of(series, "东一")
+    key, day, earlier_id, lin = last.id, last.day, earlier.id, visitor("lin")
+    assert "已有其他活动" not in lin.open(f"/calendar/events/{key}")
+    other_id = published("西一", day, place=hall, place_words="", starts="9:00", ends="10:00").id
+    saved = lin.fill_in(f"/calendar/events/{other_id}/edit", starts="14:30", ends="16:00", reason="停电")
+    for path in (saved.location, f"/calendar/events/{key}"):
+        assert "樵东村站这个时间已有其他活动" in lin.open(path)
+    assert "满" in lin.open(f"/calendar/days/pick?event={other_id}&day={day}&starts=14:30")
+    put_off(loaded(other_id), soon(20))
+    chosen = select(Event).where(Event.id == earlier_id)
+    act = begin_act(
+        ActKind.MOVE, chosen, "台风", by=account("lin"), at=now(), by_days=(soon(20) - loaded(earlier_id).day).days
+    )
+    assert "地点没有改，请核对：樵东村站" in lin.open(f"/calendar/acts/{act.id}")
+
+
+def test_merger_changes_the_hall_of_coming_days_only(halls):
+    series, _ = halls
+    end(unit("樵东村"), unit("樵西村"))
+    events = events_of(series, "东一")
+    names = own_halls(events)
+    assert {(event.ends_at < now(), names[event.id]) for event in events} == {(True, "樵东村站"), (False, "地点待定")}
+
+
+def test_first_pages_lead_to_the_series_until_there_is_one(visitor):
+    lin, paths = visitor("lin"), ("/", f"/calendar/year/{YEAR}")
+    assert ["安排每月的主题党日" in lin.open(path) for path in paths] == [False, False]
+    db.session.execute(update(Series).values(until=ago(1)))
+    assert ["安排每月的主题党日" in lin.open(path) for path in paths] == [True, True]
+    batch = confirmed(plan_of_office(f"{YEAR}年主题党日计划\n月份,活动主题\n2月,读书"))
+    assert guide_of(YEAR, 2).topic == "读书"
+    assert "安排每月的主题党日" in lin.open(f"/imports/batches/{batch.id}")
+    assert "请核对日期" in lin.fill_in(
+        "/calendar/series/new?party_days=y",
+        f"/calendar/series/new?unit={unit('西樵镇').id}",
+        starts="14:30",
+        status=200,
+    )
+
+
+def test_series_replaces_the_imported_days_that_it_repeats(draw_series):
+    db.session.execute(update(Series).values(until=ago(1)))
+    confirmed(plan_of_office(f"{YEAR}年主题党日计划\n日期,活动主题\n1月5日,迎新春\n3月20日,植树"))
+    confirmed(plan_of_clerk(f"{YEAR}年主题党日计划\n月份,活动主题\n2月,读书"))
+    series = draw_series("西樵镇", units=["东一"], since=FIRST_QUARTER["since"], until=FIRST_QUARTER["until"])
+    series.is_for_all_branches = True
+    plan_series(series, by=account("lin"), at=now(), today=FIRST_QUARTER["on"])
+    assert (guide_of(YEAR, 1).topic, [event.own_topic for event in events_of(series)]) == ("迎新春", ["", "读书", ""])
+    assert db.session.scalars(select(Event.day).where(Event.batch_id.is_not(None))).all() == [date(YEAR, 3, 20)]
+
+
+@pytest.mark.both_engines
+def test_branch_has_one_party_day_a_month_after_a_merger_of_villages(repeat):
+    for village, branch, day in (("樵东村", "东一", 12), ("樵西村", "西一", 18)):
+        rhythm = RepeatRule(Repeat.MONTHLY_DAY, day=day)
+        series = repeat(village, units=[branch], rhythm=rhythm, since=soon(2), on=today(), until=soon(70), title="党日")
+        series.is_for_all_branches = True
+    end(unit("樵东村"), unit("樵西村"))
+    run_jobs()
+    days = select(Event.nominal).filter_by(title="党日", unit_id=unit("东一").id)
+    assert {day.day for day in db.session.scalars(days)} == {12}
