@@ -27,7 +27,7 @@ def test_import_skips_non_members_and_rows_that_lack_a_required_confirmation_dat
     assert (Action.NEW in actions(batch), reasons(batch).count("没有转正日期，请补上")) == (False, len(lacking))
 
 
-def test_member_standing_is_derived_from_dates_or_the_standing_column(take_in):
+def test_member_standing_is_derived_from_dates_or_the_standing_column(take_in, read_again):
     cases = {
         "2025-1-1": Standing.PROBATIONARY,  # on the last day of probation
         "_ _ 预备党员": Standing.PROBATIONARY,
@@ -35,7 +35,8 @@ def test_member_standing_is_derived_from_dates_or_the_standing_column(take_in):
         "1970-7-1": Standing.FULL,  # there was no probation then
         "_ 2006-7-1": Standing.FULL,
     }
-    confirmed(take_in(of_standings(cases)))
+    batch = take_in(of_standings(cases))
+    confirmed(read_again(batch, units=dict.fromkeys(batch.questions, "转入")))
     assert [member(f"陆阿{sign}").standing for sign in "金银铜铁锡"] == [*cases.values()]
 
 

@@ -106,4 +106,4 @@ def test_estate_sees_a_month_of_birth_only_to_tell_namesakes_apart(visitor, in_d
         paths = [f"/units/{unit(short).id}/posts/new" for short in (ESTATE, "东一")]
     page = visitor("estate").open(paths[0])
     assert [text in page for text in ("谭永福", "1970-03", "1982-10", "1980-05")] == [True, False, True, True]
-    assert "温家兴（1968-09生）" in visitor("feng").open(paths[1])
+    assert "生）" not in visitor("feng").open(paths[1])

@@ -1,7 +1,7 @@
 """Figures of matters for the appraisal.
 
-The figures of a unit include all units below it. Each figure lists the counted matters by code, without any text that
-villagers wrote. Direct reports (直接交镇) do not count.
+The figures of a unit include the units below it on the period's last day. Each figure lists the counted matters by
+code, without any text that villagers wrote. Direct reports (直接交镇) do not count.
 """
 
 from collections.abc import Mapping, Sequence
@@ -20,7 +20,7 @@ from xiqiao.matters.deadlines import counted_day
 from xiqiao.matters.models import ACCEPT, ANSWER, DECISION_TRACKS, Matter, MatterState, Step, Track
 from xiqiao.matters.steps import MatterEvent, omitted_step_names
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import ids_inside
+from xiqiao.organisation.queries import paths_on, units_inside_on
 
 #: Labels of the steps and events that stop a report's deadline.
 ENDING_LABELS = {
@@ -69,10 +69,10 @@ def answered_in_time(units: Sequence[Unit], since: date, until: date) -> Mapping
     is_waiting = and_(Step.entry == ANSWER, Step.done_on.is_(None), Matter.state == MatterState.OPEN)
     query = select(Matter, Step).join(Step, Step.matter_id == Matter.id)
     query = query.where(Matter.track == Track.SMALL, Step.is_skipped.is_(False), or_(is_done, is_waiting))
-    in_order = _in_units(query, units).order_by(Step.entered_at.is_(None), Step.entered_at, Step.id)
+    in_order = _in_units(query, units, until).order_by(Step.entered_at.is_(None), Step.entered_at, Step.id)
     steps_by_report = grouped_rows(db.session.execute(in_order))
     judged = (_judge_report(matter, steps, since, until) for matter, steps in steps_by_report.items())
-    return _unit_figures(units, list(filter(None, judged)))
+    return _unit_figures(units, list(filter(None, judged)), until)
 
 
 def _judge_report(matter: Matter, steps: Sequence[Step], since: date, until: date) -> CountedMatter | None:
@@ -102,27 +102,28 @@ def complete_decisions(units: Sequence[Unit], since: date, until: date) -> Mappi
         Matter.ended_on.between(since, until),
     )
     counted_matters = []
-    for matter in db.session.scalars(_in_units(query, units)):
+    for matter in db.session.scalars(_in_units(query, units, until)):
         omitted_steps = omitted_step_names(matter.track, matter.steps)
         completeness = f"缺：{'、'.join(omitted_steps)}" if omitted_steps else "步骤齐全"
         counted_matters.append(
             CountedMatter(matter, is_good=not omitted_steps, reason=f"{day(matter.ended_on)}办结，{completeness}")
         )
-    return _unit_figures(units, counted_matters)
+    return _unit_figures(units, counted_matters, until)
 
 
-def _in_units(query: Rows, units: Sequence[Unit]) -> Rows:
+def _in_units(query: Rows, units: Sequence[Unit], on: date) -> Rows:
     """Restrict a query to the matters of these units and those below, and load their units."""
-    unit_ids = ids_inside([unit.path for unit in units])
+    unit_ids = [unit.id for unit in units_inside_on(units, on)]
     query = query.where(Matter.unit_id.in_(unit_ids), Matter.is_direct.is_(False))
     return query.options(joinedload(Matter.unit)).order_by(Matter.id)
 
 
-def _unit_figures(units: Sequence[Unit], matters: Sequence[CountedMatter]) -> Mapping[int, UnitFigure]:
+def _unit_figures(units: Sequence[Unit], matters: Sequence[CountedMatter], on: date) -> Mapping[int, UnitFigure]:
     """Return the figure of each unit by its id. Units without any counted matter are left out."""
+    paths = paths_on(on)
     figures = {}
     for unit in units:
-        unit_matters = [counted for counted in matters if counted.matter.unit.path.startswith(unit.path)]
+        unit_matters = [counted for counted in matters if paths[counted.matter.unit_id].startswith(paths[unit.id])]
         if unit_matters:
             evidence = tuple(f"{counted.matter.code}：{counted.reason}" for counted in unit_matters)
             good = sum(counted.is_good for counted in unit_matters)

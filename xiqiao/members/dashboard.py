@@ -1,4 +1,4 @@
-"""Dashboard items about members: 预备期 that ends, and posts whose holders have left."""
+"""Dashboard items about members: 预备期 that ends, arrivals, and posts whose holders have left."""
 
 from collections.abc import Iterator
 from datetime import date
@@ -17,7 +17,7 @@ from xiqiao.core.storage.statements import built_once
 from xiqiao.members.models import PRESENT, Member, Post, Standing
 from xiqiao.members.register.fact_queries import standing_texts
 from xiqiao.members.register.queries import posts_on, visible_members
-from xiqiao.members.roster.queries import on_probation, probations_ending
+from xiqiao.members.roster.queries import on_probation, probations_ending, recent_arrivals
 from xiqiao.organisation.queries import is_inside
 
 
@@ -34,6 +34,12 @@ def _probation_items(person: Person) -> Iterator[TodoItem]:
         detail = f"{names}：党员大会讨论、上级批准后登记转正"
         item = organisation_todo(title, detail=detail, action="查看名单", url=url_for("lists.probation"))
         yield item.with_deadlines([probation.ends for probation in probations if probation.ends])
+
+
+def _arrival_items(person: Person) -> Iterator[TodoItem]:
+    if names := [member.name for member, *_ in db.session.execute(recent_arrivals(person, today()))]:
+        title = f"{len(names)} 名党员从别的支部转入"
+        yield organisation_todo(title, first_five(names), action="查看名单", url=url_for("lists.transfers"))
 
 
 def _posts_of_former_members(person: Person, on: date) -> Select[Post]:
@@ -54,5 +60,6 @@ def _post_items(person: Person) -> Iterator[TodoItem]:
 
 TODO_SOURCES = (
     TodoSource(_probation_items, roles=BRANCH, query=_probationers),
+    TodoSource(_arrival_items, roles=BRANCH, query=recent_arrivals),
     TodoSource(_post_items, roles=BRANCH, query=_posts_of_former_members),
 )

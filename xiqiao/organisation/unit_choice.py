@@ -1,17 +1,17 @@
 """Choice of a unit on the pages of all features: by search, from a list, or by its id in the URL."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 from flask import url_for
 from sqlalchemy import select
-from wtforms import SelectField, StringField
+from wtforms import SelectChoice, SelectField, StringField
 from wtforms.validators import Length, Optional
 
 from xiqiao.core.fields import choices
 from xiqiao.core.filters import QueryForm
 from xiqiao.core.lookups import one_or_404
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import unit_labels
+from xiqiao.organisation.queries import distinct_labels, unit_labels
 
 
 class UnitSearch(QueryForm):
@@ -24,6 +24,10 @@ def offer_units(field: SelectField, fits: Callable[[Unit], bool], empty_label: s
     """Fill the field with the present units that fit, in tree order. An `empty_label` adds a choice of none."""
     no_unit = [(0, empty_label)] if empty_label else []  # no unit has the id 0
     field.choices = choices([*no_unit, *unit_labels(fits)])
+
+
+def unit_choices(units: Iterable[Unit]) -> list[SelectChoice]:
+    return choices(distinct_labels([*units]).items())
 
 
 def unit_or_404(unit_id: int) -> Unit:

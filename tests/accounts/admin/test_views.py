@@ -119,7 +119,7 @@ def test_linked_account_is_blocked_if_the_affiliation_of_its_member_is_withdrawn
 
 def test_account_form_asks_for_the_birth_month_if_two_members_have_the_same_name(visitor, in_db):
     admin, key = visitor("axi"), in_db(lambda: enrol("郭美玲", short="东一", birth="1931-01").id)
-    assert "有 2 个叫郭美玲的党员，请填出生年月。" in admin.fill_in("/accounts/new", **MEI, status=422)
+    assert "有 2 个叫郭美玲的党员，请选是哪一位。" in admin.fill_in("/accounts/new", **MEI, status=422)
     admin.fill_in("/accounts/new", **MEI, birth_month="1931-01")
     assert in_db(lambda: account("mei").member_id) == key
 

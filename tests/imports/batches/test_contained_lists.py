@@ -9,7 +9,7 @@ def test_roster_with_posts_is_kept_only_until_its_posts_are_imported(lin, visito
     upload = "/imports/posts/new"
     bring(lin, roster("芮小川 坪上村党支部"))
     assert "不用再传" not in lin.open(upload)
-    source = bring(lin, roster("卞守义 岩门村党支部 书记|甄大川 岩门村党支部", "党内职务"), heading="可以导入")
+    source = bring(lin, roster("卞守义 岩门村党支部 书记|甄大川 岩门村党支部", "党内职务"))
     action = f"{upload}?source={source.rpartition('/')[2]}"
     visitor("feng").post(action.replace("posts", "events"), status=404)
     path = lin.fill_in(upload, action).location

@@ -84,7 +84,7 @@ def test_outdated_roster_does_not_bring_back_dead_or_transferred_members(take_in
     enter(dead, FactKind.DIED, "2026-03-01")
     transfer_member(moved, unit("西一"), since=date(2026, 3, 1), basis="介绍信", by=None, at=now())
     batch = take_in(roster(*rows))
-    assert open_questions(batch) == []
+    assert open_questions(batch) == ["东二的王二（1960年1月出生）是从别的支部转来的吗？"]
     assert actions(batch)[:2] == [Action.CONFLICT] * 2
     assert "系统里这个人已去世。" in reasons(batch)
     assert "王一" not in dict(outcomes(take_in(roster(*NAMESAKES)))), "the dead are not missing from a list"
@@ -157,7 +157,7 @@ def test_roster_import_asks_once_about_all_missing_dates_of_full_membership(take
     arrivals = [one(Fact, member_id=member(name).id, kind=FactKind.AFFILIATION).since for name in ("陆金", "陆铜")]
     assert arrivals == [date(2026, 1, 1), today().replace(day=1)], "the day of the roster, but not before 入党"
     recent = take_in(roster("陆铁 男 _ 2025", "陆锡 男 _ 2025-03 2027"), day=date(2026, 6, 1))
-    assert recent.questions == {}, "who joined late in that year is still 预备"
+    assert [*recent.questions.values()] == [["新发展", "转入"]], "who joined late in that year is still 预备"
     assert actions(take_in(content))[:3] == [Action.SAME] * 3
 
 

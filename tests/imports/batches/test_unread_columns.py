@@ -22,9 +22,10 @@ def test_unread_column_is_named_above_the_rows_and_changes_the_heading(lin, monk
     assert lin.open(uploaded(lin, plan_with("授课地点"), "events")).document.text("h1") == "没有要导入的"
 
 
-def test_notice_says_that_the_posts_of_a_roster_are_read_afterwards(lin):
+def test_posts_of_a_roster_are_not_called_unread_and_are_offered_afterwards(lin):
     path = uploaded(lin, book("姓名 性别 转正日期 支部 党内职务|陆金 女 2006-7 东二 书记"))
-    assert "职务在导入以后另外读取" in lin.open(path)
+    assert "没有读" not in lin.open(path)
+    assert confirmed_page(lin, path).html.count('href="/imports/posts/new"') == 1
 
 
 def test_column_without_a_header_changes_the_heading(lin):

@@ -66,7 +66,7 @@ def starts(*names, kind=FactKind.AFFILIATION):
 
 def figures():
     place = unit("岩门")
-    by_year = {year: member_figures(place.path, date(year, 1, 1), date(year, 12, 31)) for year in (2026, 2027)}
+    by_year = {year: member_figures((place.path,), date(year, 1, 1), date(year, 12, 31)) for year in (2026, 2027)}
     return {year: {name: n for (key, name), n in counts.items() if key == place.id} for year, counts in by_year.items()}
 
 

@@ -129,7 +129,8 @@ def test_remembered_row_filter_applies_even_if_all_rows_have_the_same_value(lin)
 def test_roster_transfers_nobody_if_it_is_outdated_or_lists_the_member_in_both_branches(lin):
     assert MOVE not in lin.open(uploaded(lin, roster(HUANG.format("东二"), HUANG.format("东一"))))
     path = uploaded(lin, roster(HUANG.format("东二")), day="2014-7-1")
-    assert "不早于名册日期，没有转接" in lin.open(path)
+    assert MOVE not in lin.open(path)
+    assert "这一行不导入" in lin.open(path)
 
 
 def test_import_asks_about_incoming_floating_members_but_not_outgoing_ones(lin):

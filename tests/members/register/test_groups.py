@@ -21,7 +21,7 @@ def test_ticked_members_join_a_group_from_the_chosen_date(visitor, in_db):
     feng, path = visitor("feng"), f"/units/{GROUP}/group"
     ticked = in_db(lambda: [member("潘秀珍").id, member("郭美玲").id])
     page = feng.open(path)
-    assert re.search("郭美玲.*何炳坤.*潘秀珍（1955-11生），第二小组", page.words), "the ungrouped first"
+    assert re.search("郭美玲.*何炳坤.*潘秀珍，第二小组", page.words), "the ungrouped first"
     assert "温家兴" not in page, "who is in it already is not asked about"
     assert "周外来" not in page, "nor is a guest"
     feng.submit(page, path, people=ticked, since="昨天")

@@ -80,11 +80,13 @@ def test_enrolment_asks_about_probation_if_the_confirmation_date_is_overdue(visi
         response = person.submit(page, ENROL, status=422, name=name, joined=joined, **values)
         assert "预备党员请勾选" in response
         assert "不填转正日期" in person.submit(response, ENROL, status=422, is_probationary="y", confirmed="1991-7")
-        person.submit(response, ENROL, status=303, is_probationary="y")
+        person.submit(response, ENROL, status=303, is_probationary="y", arrival="moved_in")
         (new_member,) = enrolled(stored, name)
         assert new_member.standing is Standing.PROBATIONARY
         assert ("按预备党员算，没有表决权" in person.open(f"/members/{new_member.id}")) is (joined == "")
-    person.submit(page, ENROL, status=303, name="陆阿铜", joined="2026-7-1", **values)  # joined lately
+    person.submit(
+        page, ENROL, status=303, name="陆阿铜", joined="2026-7-1", arrival="admitted", **values
+    )  # joined lately
     person.submit(page, ENROL, status=303, name="陆阿铁", joined="1975-7-1", **values)  # had no 预备期
 
 

@@ -16,7 +16,6 @@ from xiqiao.calendar.events.fields import (
     common_plan,
     fill_planned_choices,
     planned_form_values,
-    unit_choices,
 )
 from xiqiao.calendar.events.queries import branches_below, units_by_ids, units_to_join
 from xiqiao.calendar.events.series import Series, SeriesPreview, new_series
@@ -30,6 +29,7 @@ from xiqiao.core.exceptions import RuleBroken, refusals
 from xiqiao.core.fields import DayField, TicksField, choices, enum_field, not_blank, of_enum, text_field
 from xiqiao.core.times.times_of_day import MINUTES_PER_DAY
 from xiqiao.organisation.models import Unit, UnitForm
+from xiqiao.organisation.unit_choice import unit_choices
 
 #: Value in the field `units` that selects all branches below the planning unit.
 ALL_BELOW = 0
@@ -143,7 +143,7 @@ def fill_series_choices(form: SeriesForm, unit: Unit, series: Series | None = No
     if is_offered and series is None:
         form.units.description = f"不选的，主题党日由下级全部党支部各自举行，其他活动由{unit.short_name}举行"
     offered_units = dict.fromkeys([unit, *listed_branches, *chosen_units])
-    form.units.choices = choices([*all_branches, *((holder.id, holder.short_name) for holder in offered_units)])
+    form.units.choices = [*choices(all_branches), *unit_choices(offered_units)]
 
 
 def series_from(form: SeriesForm, unit: Unit) -> Series:

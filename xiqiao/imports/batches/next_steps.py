@@ -6,6 +6,8 @@ from functools import partial
 
 from flask import url_for
 
+from xiqiao.core.authority import may
+from xiqiao.imports.batches.contained_lists import contains_list
 from xiqiao.imports.batches.queries import waiting_lists
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import Batch, BatchState
@@ -56,7 +58,7 @@ def first_steps(batch: Batch) -> list[NextStep]:
 
 
 def next_steps(batch: Batch) -> list[NextStep]:
-    """Return suggestions for after an import: the lists that waited for its units, then the registered steps.
+    """Return suggestions for after an import: the lists that waited for its units or that it contains, then others.
 
     If there are none, return a link to the imported records, provided that they have a page.
     """
@@ -64,8 +66,14 @@ def next_steps(batch: Batch) -> list[NextStep]:
         NextStep(f"接着导入{waiting_list.name}", url_for("imports.show", batch_id=waiting_list.id), action="继续")
         for waiting_list in waiting_lists(batch)[:NAMED]
     ]
+    contained = {
+        url_for("imports.upload", kind=other.kind): other.title
+        for other in importers().values()
+        if contains_list(batch, other) and may(other.rule)
+    }
+    steps += [NextStep(f"导入{title}", url, "办理", f"表里有{title}一列，不用再传") for url, title in contained.items()]
     for find in _finders.get(batch.kind, ()):
-        steps += find(batch)
+        steps += [step for step in find(batch) if step.url not in contained]
     importer = importers()[batch.kind]
     if not steps and importer.page_endpoint:
         steps.append(NextStep(f"看{importer.title}", url_for(importer.page_endpoint), action="查看"))

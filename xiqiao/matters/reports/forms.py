@@ -9,12 +9,13 @@ from wtforms import BooleanField, StringField, ValidationError
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import may
 from xiqiao.core.clock import now
-from xiqiao.core.fields import ChosenField, choices, contact_field, text_field
+from xiqiao.core.fields import ChosenField, contact_field, text_field
 from xiqiao.core.forms import Form
 from xiqiao.matters.models import Matter, MatterOrigin
 from xiqiao.matters.reports.actions import report_matter
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.town_names import town_wording
+from xiqiao.organisation.unit_choice import unit_choices
 
 
 class ReportForm(Form):
@@ -69,7 +70,7 @@ class SignedInReportForm(ReportForm):
 
     def offer(self, units: Collection[Unit]) -> None:
         """Set the choices of units. That field is dropped for a single unit, and the box for callers for non-staff."""
-        self.unit_id.choices = choices((unit.id, unit.short_name) for unit in units)
+        self.unit_id.choices = unit_choices(units)
         if len(units) < 2:
             del self.unit_id
         if not may("handle_matters"):

@@ -3,13 +3,13 @@
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
 
-from xiqiao.calendar.events.fields import unit_choices
 from xiqiao.core.clock import now
 from xiqiao.core.fields import ChosenField
 from xiqiao.core.forms import Form, form_view
 from xiqiao.core.lookups import find_or_404
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.records.corrections import move_to_unit, units_to_move_to
+from xiqiao.organisation.unit_choice import unit_choices
 
 
 class OtherUnitForm(Form):

@@ -26,30 +26,31 @@ _replaced = shared_alias(aliased(Fact))
 
 
 @cached(Unit, Member, Fact, Batch)
-def member_figures(path: str, since: date, until: date) -> Counter[tuple[int | None, str]]:
-    """Count by unit id and name of the figure, for the units at or below `path`. Other units may occur too."""
+def member_figures(paths: tuple[str, ...], since: date, until: date) -> Counter[tuple[int | None, str]]:
+    """Count by unit id and name of the figure, for the units inside `paths`. Other units may occur too."""
     members = (
         select(Fact.unit_id, func.count())
         .join(Member, Member.id == Fact.member_id)
-        .where(Fact.unit_id.in_(ids_inside([path])), is_in_force_on(until, FactKind.AFFILIATION), is_in_party(until))
+        .where(Fact.unit_id.in_(ids_inside(paths)), is_in_force_on(until, FactKind.AFFILIATION), is_in_party(until))
         .group_by(Fact.unit_id)
     )
     figures = Counter({(unit_id, "members"): count for unit_id, count in db.session.execute(members)})
-    first_days = _first_days(path)
-    for facts in _facts_of_changed_members(path, since, until):
+    first_days = _first_days(paths)
+    for facts in _facts_of_changed_members(paths, since, until):
         changes = _changes(facts, first_days)
         figures.update((unit_id, name) for unit_id, name, day in changes if since <= day <= until)
     return figures
 
 
-def _first_days(path: str) -> set[tuple[int | None, date]]:
+def _first_days(paths: Collection[str]) -> set[tuple[int | None, date]]:
     """Return the days on which each branch's register begins.
 
     These are the days of its earliest entry and of its first imported list, and both days of a start that a later
-    import moved back. Imports that were rolled back do not count.
+    import moved back. Imports that were rolled back do not count, nor does a stated 新发展 or 转入.
     """
     is_rolled_back = exists().where(Batch.id == Fact.batch_id, Batch.state == BatchState.ROLLED_BACK)
-    is_entry = Fact.unit_id.in_(ids_inside([path])) & (Fact.kind == FactKind.AFFILIATION) & ~is_rolled_back
+    is_entry = Fact.unit_id.in_(ids_inside(paths)) & (Fact.kind == FactKind.AFFILIATION) & ~is_rolled_back
+    is_entry &= Fact.is_admission.is_(None)
     imported_since = case((Fact.batch_id.is_not(None), Fact.since))
     earliest = select(Fact.unit_id, func.min(Fact.since), func.min(imported_since)).group_by(Fact.unit_id)
     moved = select(Fact.unit_id, Fact.since, _replaced.since).join(_replaced, _replaced.id == Fact.replaces_id)
@@ -58,10 +59,10 @@ def _first_days(path: str) -> set[tuple[int | None, date]]:
     return {(unit_id, day) for unit_id, *days in db.session.execute(query) for day in days}
 
 
-def _facts_of_changed_members(path: str, since: date, until: date) -> Collection[list[Fact]]:
+def _facts_of_changed_members(paths: Collection[str], since: date, until: date) -> Collection[list[Fact]]:
     """Return the facts, the earliest first, of each member of these units for whom one began or ended in that time."""
     is_counted = Fact.kind.in_((FactKind.AFFILIATION, *MILESTONES)) & Fact.superseded_at.is_(None)
-    own_ids = select(Fact.member_id).where(Fact.unit_id.in_(ids_inside([path])))
+    own_ids = select(Fact.member_id).where(Fact.unit_id.in_(ids_inside(paths)))
     changed_ids = select(Fact.member_id).where(
         is_counted, or_(Fact.since.between(since, until), Fact.until.between(eve(since), until))
     )
@@ -80,6 +81,8 @@ def _changes(
     first = stays[0]
     is_admitted_there = any(_is_admission(first, joined) for joined in valid_facts(facts, FactKind.JOINED))
     came_from_outside = not is_admitted_there and (first.unit_id, first.since) not in first_days
+    if first.is_admission is not None:
+        came_from_outside = not first.is_admission
     if came_from_outside:
         yield first.unit_id, "moved_in", first.since
     for stay, next_stay in zip_longest(stays, stays[1:]):
@@ -89,6 +92,8 @@ def _changes(
             if next_stay:
                 yield next_stay.unit_id, "moved_in", next_stay.since
     for fact in valid_facts(facts, *MILESTONES):
+        if fact.kind is FactKind.JOINED and came_from_outside:
+            continue
         if fact.since < first.since and not came_from_outside:  # before the register begins
             yield first.unit_id, MILESTONES[fact.kind], fact.since
         yield from (
@@ -97,6 +102,6 @@ def _changes(
 
 
 def _is_admission(first_stay: Fact, joined: Fact) -> bool:
-    """Return whether the first 组织关系 began with joining the Party. An imported one has only the day of its list."""
+    """Infer whether a first 组织关系 began with 入党, if nobody said so. An imported one has the day of its list."""
     is_same_year = first_stay.since.year == joined.since.year
     return is_same_year and (first_stay.since.month == joined.since.month or first_stay.batch_id is not None)

@@ -9,8 +9,8 @@ from xiqiao.core.clock import local_day
 from xiqiao.core.dates import ONE_DAY, eve
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.members.corrections.ended_facts import end_earlier, reopen_ended
-from xiqiao.members.facts import FactKind, valid_facts
+from xiqiao.members.corrections.ended_facts import end_earlier, redate_guest_stays, reopen_ended
+from xiqiao.members.facts import FactKind, begun_with_joining, valid_facts
 from xiqiao.members.models import Fact, Member
 from xiqiao.members.register.affiliations import refuse_former_member
 from xiqiao.members.register.fact_actions import (
@@ -31,12 +31,16 @@ from xiqiao.members.register.fact_queries import facts_of, moves_of
 def correct_fact(member: Member, fact: Fact, correction: Fact, reason: str, *, by: Person, at: datetime) -> Fact:
     """Replace a fact by its correction. The correction inherits the texts that no form edits.
 
-    A 转接 or 编组 has one date, so its other half is corrected too.
+    A 转接 or 编组 has one date, so its other half is corrected too. So are the stays that began with 入党.
     """
     if fact.until and correction.until is None:
         _refuse_earlier_stay(fact)
     changes = [(fact, correction), *_other_halves(fact, correction, by=by, at=at)]
-    if fact.kind is FactKind.AFFILIATION and any(_needs_office(member, *change) for change in changes):
+    if fact.kind is FactKind.JOINED:
+        changes += _stays_from_joining(member, correction.since, by=by, at=at)
+    elif fact.kind is FactKind.AFFILIATION:
+        correction.is_admission = _is_admission(member, fact, correction.since)
+    if any(old.kind is FactKind.AFFILIATION and _needs_office(member, old, new) for old, new in changes):
         refuse_unless_office(by)
     correction.entered_at = at  # `ended_facts` finds the facts that follow it by this timestamp
     correction.consent = fact.consent
@@ -45,6 +49,25 @@ def correct_fact(member: Member, fact: Fact, correction: Fact, reason: str, *, b
     refuse_fact(correction, local_day(at))
     _replace_with_ended_facts(member, changes, reason=reason, by=by, at=at)
     return correction
+
+
+def _stays_from_joining(member: Member, joined_on: date, *, by: Person, at: datetime) -> Iterator[tuple[Fact, Fact]]:
+    """Yield each stay that began with 入党, with a copy that begins on its corrected day."""
+    for stay in begun_with_joining(facts_of(member.id), joined_on):
+        if stay.until and stay.until < joined_on:
+            raise RuleBroken(f"{span_text(stay)}的{fact_text(stay)}就一天也不剩了，请核对日期。", "since")
+        copy = copy_of(stay, since=joined_on, until=stay.until, by=by, at=at)
+        copy.begin_with_joining(joined_on)
+        yield stay, copy
+
+
+def _is_admission(member: Member, stay: Fact, since: date) -> bool | None:
+    """Return `Fact.is_admission` of a corrected 组织关系: 新发展 if moved to 入党, 转入 if moved off it."""
+    if since == stay.since:
+        return stay.is_admission
+    if member.joined and since == member.joined.first:
+        return True
+    return None if stay.is_admission is None else False
 
 
 def _replace_with_ended_facts(
@@ -129,6 +152,8 @@ def _replace(
     with checked_change(member, by=by, at=at, reason_to_cut_groups=reason if is_affiliation else ""):
         if correction and fact.kind is FactKind.JOINED:
             renew_estimate(member, correction, by=by, at=at)
+        if correction and is_affiliation and correction.since != fact.since:
+            redate_guest_stays(fact, correction.since, reason=reason, by=by, at=at)
         for old, new in reversed(changes):
             supersede(old, reason, *filter(None, [new]), at=at)
         if is_affiliation and correction is None:  # the new branch's 党小组 must go before the old one returns

@@ -64,6 +64,23 @@ def reopen_ended(fact: Fact, correction: Fact | None, *, reason: str, by: Person
             db.session.add_all(reopened)
 
 
+def redate_guest_stays(stay: Fact, since: date, *, reason: str, by: Person, at: datetime) -> None:
+    """Let the stays as 流动党员 that ended when this 组织关系 came into the town follow its new first day."""
+    if any(new is stay for _, new in moves_of(stay)):  # they follow the end of the former 组织关系
+        return
+    for original, latest in list(_superseded_with(stay, _moments_of_move(stay, at_end=False))):
+        old_end, new_end = (min(original.until or date.max, eve(first_day)) for first_day in (stay.since, since))
+        if latest.kind is not FactKind.HOSTED or old_end == new_end or _outlasts_unit(latest, new_end):
+            continue
+        if latest.superseded_at is None:
+            if latest.until == old_end:
+                end_at(latest, new_end, reason, by=by, at=at)
+        elif old_end < latest.since <= new_end:  # it was withdrawn, since no day of it was left
+            copy = copy_of(latest, until=new_end, by=by, at=at)
+            copy.replaces_id = latest.id
+            db.session.add(copy)
+
+
 def _outlasts_unit(fact: Fact, until: date | None) -> bool:
     """Return whether the fact's unit is dissolved before `until`. For a 组织关系, raise RuleBroken instead."""
     unit = unit_of(fact)

@@ -11,6 +11,7 @@ from xiqiao.imports.tables.texts import LEFT_OUT_SENTENCES, FindingKind
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import PRESENT, Fact, Member
 from xiqiao.members.register.hooks import handover_url
+from xiqiao.members.register.namesakes import names_in_town
 from xiqiao.organisation.models import Unit
 
 
@@ -40,13 +41,15 @@ def departures_of(batch: Batch) -> Departures:
     )
     people: dict[int, Departure] = {}
     entered_ids = set()
-    for row, member, branch_name, has_moved in db.session.execute(rows):
+    listed = db.session.execute(rows).all()
+    names = names_in_town([member for _, member, _, _ in listed]) if listed else {}
+    for row, member, branch_name, has_moved in listed:
         if has_moved or member.standing not in PRESENT:
             entered_ids.add(member.id)
         else:
             url = url_for("member_fact.choose", member_id=member.id, batch=batch.id)
             detail = f"{branch_name}，{_reason_text(row)}"
-            people[member.id] = Departure(member.name, detail, url=url, is_marked=row.action is Action.ERROR)
+            people[member.id] = Departure(names[member.id], detail, url=url, is_marked=row.action is Action.ERROR)
     return Departures([*people.values()], handover_url(entered_ids, None) if entered_ids else "")
 
 
