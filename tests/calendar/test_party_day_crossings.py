@@ -6,15 +6,28 @@ import pytest
 from sqlalchemy import select, update
 
 from tests.calendar.answers import activity, answer, enter, states
-from tests.calendar.helpers import THURSDAYS, card_path, edit, events_of, hush, loaded, published, put_off, run_jobs
+from tests.calendar.helpers import (
+    THURSDAYS,
+    card_path,
+    edit,
+    events_of,
+    hush,
+    loaded,
+    publish_topic,
+    published,
+    put_off,
+    run_jobs,
+)
 from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, plan_of_clerk, plan_of_office
 from tests.members import people
 from tests.organisation.helpers import end
+from tests.rulebook.rules import set_rule
 from tests.support.batches import confirmed
 from tests.support.cast import account, member, unit
 from tests.support.days import ago, soon
 from xiqiao.calendar.bulk.actions import begin_act
 from xiqiao.calendar.bulk.models import ActKind
+from xiqiao.calendar.chains.lines import read_chain
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.events.halls import own_halls
 from xiqiao.calendar.events.series import Series
@@ -22,11 +35,13 @@ from xiqiao.calendar.guides.actions import guide_of
 from xiqiao.calendar.guides.year_topics import own_topics
 from xiqiao.calendar.models import Audience, Event
 from xiqiao.calendar.series.actions import plan_series
+from xiqiao.calendar.settings import REPLIES_SHOWN
 from xiqiao.calendar.viewers import viewer_of_member
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member
+from xiqiao.operations.repairs import repair_stored_data
 from xiqiao.resources.actions import add_resource
 from xiqiao.resources.models import Place, PlaceKind
 
@@ -168,3 +183,30 @@ def test_branch_has_one_party_day_a_month_after_a_merger_of_villages(repeat):
     run_jobs()
     days = select(Event.nominal).filter_by(title="党日", unit_id=unit("东一").id)
     assert {day.day for day in db.session.scalars(days)} == {12}
+
+
+def test_upgrade_stores_the_halls_once(halls):
+    series, hall = halls
+    db.session.execute(update(Event).values(hall_id=None))
+    repair_stored_data(now())
+    hall.opened_on = today()
+    repair_stored_data(now())
+    db.session.flush()
+    assert {event.hall_id for event in events_of(series)} == {hall.id}
+
+
+def test_card_says_once_who_sees_a_reply_and_puts_two_themes_below_the_title(visitor):
+    set_rule(REPLIES_SHOWN, True, today())
+    publish_topic(soon(7), "迎新春")
+    for title in ("党日甲", "党日乙"):
+        published(title=title, wants_reply=True, own_topic="读书")
+    page = visitor().open(card_path())
+    assert page.words.count("本支部可能看得到您的回复") == 1
+    assert ("<b>党日甲</b>" in page.html, "主题：迎新春；读书" in page) == (True, True)
+
+
+@pytest.mark.parametrize(
+    ("line", "reason"), [("因住院请假 何永康", "因住院"), ("请假人员：何永康", ""), ("一组 何永康 请假 出差", "出差")]
+)
+def test_chain_takes_a_reason_before_the_name(line, reason):
+    assert read_chain(line, {1: "何永康"})[0].reason == reason
