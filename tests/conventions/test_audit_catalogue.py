@@ -31,8 +31,8 @@ def test_every_logged_action_is_in_the_audit_catalogue_with_its_keys():
 
 
 def test_every_action_in_the_audit_catalogue_is_logged_somewhere():
-    #: These acts reach the log through a parameter, in `set_password` and in `files.attachments`.
-    by_parameter = {"account.activated", "account.password_changed"}
+    #: These acts reach the log through a parameter, in `set_password`, `assign_seats` and `files.attachments`.
+    by_parameter = {"account.activated", "account.password_changed", "event.promoted", "event.unseated"}
     by_parameter |= {
         f"{kind}.file_{act}"
         for kind in ("event", "station", "sample", "matter", "place")

@@ -61,7 +61,7 @@ def test_old_matters_keep_their_number_on_the_dashboards_of_village_and_office(v
     current, old = current_and_old(visitor("wen"))
     assert "灯30" in current
     assert "2 件事项待您办理" in old
-    assert "/matters?mine=y&amp;lamp=old" in old
+    assert "/matters?only=own_old" in old
 
 
 def test_every_open_report_can_be_joined(person, monkeypatch):

@@ -17,6 +17,7 @@ from tests.matters.telling import (
     rejected,
     reported,
 )
+from tests.support import cast
 from tests.support.cast import account, unit
 from tests.support.days import ago, soon
 from xiqiao.calendar.days.holidays import known_days
@@ -38,7 +39,7 @@ def test_dashboard_shows_one_pending_matter_by_title_and_several_as_a_count(visi
     assert "2 件事项待您办理 新反映 2 件 已逾期 30 天" in wen.open("/").words
     in_db(lambda: rejected(done(accepted(load(matter), unit("东一")))))
     assert "新反映 1 件，不满意 1 件" in wen.open("/")
-    assert "/matters?mine=y" in wen.open("/")
+    assert "/matters?only=own" in wen.open("/")
     in_db(lambda: dropped(load(matter + 1)))
     assert "反映人不满意" in wen.open("/")
     in_db(lambda: objected(load(matter + 1)))
@@ -77,7 +78,7 @@ def test_office_dashboard_shows_an_overdue_matter_only_after_a_grace_period(visi
         for number in range(5):
             accepted(reported(), title=f"灯{number}").due_on = ago(30 - number)
     assert "6 件事逾期未办 灯0、灯1、灯2、灯3、灯4等 已逾期 30 天" in lin.open("/").words
-    assert "/matters?lamp=late" in lin.open("/")
+    assert "/matters?only=long_late" in lin.open("/")
     assert "逾期未办" not in visitor("wen").open("/")
 
 
@@ -106,13 +107,13 @@ def test_dropped_matter_stays_on_staff_and_reporter_dashboards_for_a_week(visito
 
 def test_town_overview_counts_matters_by_due_date_or_closing_date(app):
     with app.test_request_context():
-        for days in (-1, 0, 1, 2):
+        for days in (-1, 0, 7, 8):
             accepted(reported(), title=f"灯{days}").due_on = soon(days)
         answered().due_on = today()
-        items = due_matter_items(today(), soon(1))
+        items = due_matter_items(cast.person("chen"), "late", "due", action="查看事项")
         assert [(item.title, item.detail, item.url) for item in items] == [
-            ("逾期未办：灯-1", "", "/matters?lamp=late"),
-            ("2 件事到期", "灯0、灯1", "/matters"),
+            ("逾期未办：灯-1", "", "/matters?only=late"),
+            ("2 件事到期", "灯0、灯7", "/matters?only=due"),
         ]
         month = Period(today(), 1)
         for on in (ago(1), today(), month.until):

@@ -7,11 +7,13 @@ from xiqiao.accounts.admin import grant_review_views, grant_views, permission_vi
 from xiqiao.accounts.admin import views as admin_views
 from xiqiao.accounts.admin.importer import AccountsImporter
 from xiqiao.accounts.cards import views as cards_views
+from xiqiao.accounts.grants.queries import local_units_looked_after
 from xiqiao.accounts.sign_in import expiry_views, me_views
 from xiqiao.accounts.sign_in import views as sign_in_views
 from xiqiao.accounts.unit_hooks import AccountsOnUnits
 from xiqiao.core.http.features import add_pages
 from xiqiao.imports.importers import register
+from xiqiao.members.visits.selections import units_served
 from xiqiao.organisation.unit_hooks import register_unit_hooks
 
 #: Imported only for the permissions, searches and rules that they declare.
@@ -19,6 +21,7 @@ IMPORTED = (policy, search, settings)
 
 
 def init_app(app: Flask) -> None:
+    units_served.implement(local_units_looked_after)
     add_pages(
         app,
         admin_views.bp,

@@ -1,6 +1,7 @@
 """Dashboard items (我的工作台) of the appraisal, for judges, units, the office and those who confirm its decisions."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 from itertools import chain
 
@@ -38,8 +39,8 @@ from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import STATION_NEWS
 from xiqiao.appraisal.sign_offs.actions import MEETINGS, waiting_sign_off
 from xiqiao.appraisal.sign_offs.amendments import changed_star_counts
-from xiqiao.appraisal.stars.expiries import expiries
-from xiqiao.appraisal.stars.queries import reminder_counts, star_records, unconfirmed_changes
+from xiqiao.appraisal.stars.queries import star_records, unconfirmed_changes
+from xiqiao.appraisal.stars.selections import selected_stars, star_item
 from xiqiao.appraisal.stations.queries import places_to_enter
 from xiqiao.appraisal.texts import short_title
 from xiqiao.appraisal.visits.actions import own_visits
@@ -311,17 +312,14 @@ def _signature_item(round_: Round, sign_off: SignOff) -> TodoItem:
 
 def _star_reminder_items(_account: Account) -> Iterator[TodoItem]:
     """Yield the numbers of stars whose yearly check is due, and of those whose rectification is overdue."""
-    for reminder, count in reminder_counts(today()).items():
-        if count:
-            yield appraisal_todo(f"{count} 个站点的星级{reminder}", detail="", action="登记", url=url_for("star.index"))
+    yield from filter(None, (star_item(name, today(), action="登记") for name in ("recheck", "held_overdue")))
 
 
 def _expiry_items(_account: Account) -> Iterator[TodoItem]:
     """Yield the number of stars that expire soon, except those that a running round will replace."""
-    if ends := [expiry.valid_until for expiry in expiries(today()).values() if not expiry.is_in_running_round]:
-        detail = f"最早的{day(min(ends))}到期，请重新评定"
-        url = url_for("star.index", _anchor="expiring")
-        yield appraisal_todo(f"{len(ends)} 个站点的星级即将到期", detail=detail, action="查看", url=url, due=min(ends))
+    if item := star_item("expiring", today(), action="查看"):
+        first_end = min(selected_stars("expiring", today()).values())
+        yield replace(item, detail=f"最早的{day(first_end)}到期，请重新评定", due=first_end)
 
 
 TODO_SOURCES = (

@@ -29,6 +29,8 @@ _T = TypeVar("_T")
 #: Work that is overdue for longer is old. It stands behind current work, on dashboards and in the list of matters.
 _OLD_AFTER = timedelta(days=30)
 OLD_LABEL = f"逾期超过 {_OLD_AFTER.days} 天"
+#: Days ahead for which 全镇概览 shows deadlines.
+TOWN_AHEAD = timedelta(days=7)
 
 
 def first_current_day() -> date:

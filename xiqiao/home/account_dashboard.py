@@ -134,9 +134,9 @@ def _expiring_role_lines(account: Account) -> Iterator[TodoItem]:
 def _missing_account_lines(account: Account) -> Iterator[TodoItem]:
     """Name the 书记 who cannot sign in yet. The security administrator cannot open their accounts."""
     may_open = account.holds("system_admin")
-    if secretary_posts := heads_needing_account():
-        title = one_or_many([post.member.name for post in secretary_posts], "书记{}还不能登录", "{} 名书记还不能登录")
-        detail = first_five(f"{post.unit.short_name}{post.member.name}" for post in secretary_posts)
+    if posts := {post.member_id: post for post in heads_needing_account()}.values():  # a person may hold two
+        title = one_or_many([post.member.name for post in posts], "书记{}还不能登录", "{} 名书记还不能登录")
+        detail = first_five(f"{post.unit.short_name}{post.member.name}" for post in posts)
         url = url_for("account_slip.new_for" if may_open else "grant_review.review")
         yield administration_todo(title, detail=detail, action="开通账号" if may_open else "查看", url=url)
 

@@ -12,10 +12,10 @@ from xiqiao.calendar.days.texts import last_day_until, near_day_text
 from xiqiao.calendar.models import Event, NoticeKind
 from xiqiao.calendar.reminders.queries import Notice, closes_at, last_of_each_event
 from xiqiao.core.clock import local_day, today
-from xiqiao.core.dashboard import TodoItem, TodoSource, WorkArea, calendar_todo, lines_of
+from xiqiao.core.dashboard import TodoItem, TodoSource, WorkArea, calendar_todo, folded, lines_of
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import OFFICE
-from xiqiao.home.suggestions.queries import unanswered_count
+from xiqiao.home.suggestions.queries import SUGGESTION_SELECTIONS
 
 
 def waiting_for(account: Account, news: Sequence[Notice]) -> list[TodoItem]:
@@ -31,19 +31,16 @@ def waiting_for(account: Account, news: Sequence[Notice]) -> list[TodoItem]:
 def _change_lines(news: Sequence[Notice]) -> Iterator[TodoItem]:
     """Yield one line about the events that were moved or cancelled today."""
     changes = last_of_each_event(notice for notice in news if notice.is_pressing and local_day(notice.at) == today())
-    if len(changes) == 1:
-        (notice,) = changes
-        needs_sentence = notice.has_new_place or notice.is_restored or notice.is_withdrawal
-        detail = notice.detail if needs_sentence else f"{near_day_text(notice.event)}，{notice.event.reason}"
-        url = _event_url(notice.event)
-        yield calendar_todo(
-            f"{notice.heading}：{notice.event.title}", detail=detail, action="查看活动", url=url, due=today()
-        )
-    elif changes:
-        titles = first_five(notice.event.title for notice in changes)
-        what = "有变更" if any(notice.has_new_place or notice.is_restored for notice in changes) else "改期或取消"
-        title = f"今天有 {len(changes)} 项活动{what}"
-        yield calendar_todo(title, detail=titles, action="查看提醒", url=url_for("reminder.index"), due=today())
+    what = "有变更" if any(notice.has_new_place or notice.is_restored for notice in changes) else "改期或取消"
+    titles = first_five(notice.event.title for notice in changes)
+    yield from folded([_change_line(notice) for notice in changes], f"今天有 {{}} 项活动{what}", titles)
+
+
+def _change_line(notice: Notice) -> TodoItem:
+    needs_sentence = notice.has_new_place or notice.is_restored or notice.is_withdrawal
+    detail = notice.detail if needs_sentence else f"{near_day_text(notice.event)}，{notice.event.reason}"
+    title = f"{notice.heading}：{notice.event.title}"
+    return calendar_todo(title, detail=detail, action="查看活动", url=_event_url(notice.event), due=today())
 
 
 def _reply_lines(news: Sequence[Notice]) -> Iterator[TodoItem]:
@@ -71,9 +68,8 @@ def _event_url(event: Event) -> str:
 
 
 def _suggestion_lines(account: Account) -> Iterator[TodoItem]:
-    if count := unanswered_count(account):
-        url = url_for("suggestions.index")
-        yield TodoItem(WorkArea.SUGGESTIONS, f"{count} 条意见建议待答复", detail="", action="答复", url=url)
+    for _, rows, url in SUGGESTION_SELECTIONS.counted(account, "open"):
+        yield TodoItem(WorkArea.SUGGESTIONS, f"{len(rows)} 条意见建议待答复", detail="", action="答复", url=url)
 
 
 TODO_SOURCES = (TodoSource(_suggestion_lines, roles=OFFICE),)

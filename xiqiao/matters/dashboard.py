@@ -1,34 +1,30 @@
 """To-do items about matters, for the personal dashboard and for the town overview (全镇概览)."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
 from flask import url_for
-from sqlalchemy import ColumnElement, Row, and_, func, or_, select
+from sqlalchemy import Row, and_, or_, select
 
 from xiqiao.accounts.models import Account
-from xiqiao.calendar.days.holidays import known_days
-from xiqiao.calendar.days.working_days import working_days_before
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
-from xiqiao.core.dashboard import TodoItem, TodoSource, first_current_day, is_old, matter_todo, split_by_age
-from xiqiao.core.dates import eve
+from xiqiao.core.dashboard import TodoItem, TodoSource, is_old, matter_todo, split_by_age
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.statements import Rows, built_once
-from xiqiao.matters.deadlines import Lamp
 from xiqiao.matters.handling.receipts import reports_to_check, reports_with_news
-from xiqiao.matters.lists.listing import ONLY_OLD
+from xiqiao.matters.lists.selections import MATTER_SELECTIONS, TITLE_COLUMNS
 from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Step, Track, is_provisional_title
 from xiqiao.matters.queries import handled_as, has_complaint, has_open_step, is_held_by, is_to_do, needs_call
 from xiqiao.matters.reports.titles import title_of
-from xiqiao.matters.settings import OFFICE_AFTER, REMINDER_TIME
+from xiqiao.matters.settings import REMINDER_TIME
 from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.duties.periods import Period
 from xiqiao.organisation.town_names import town_wording
-from xiqiao.rulebook.queries import in_force
 
 #: One more than `first_five` shows, so that it adds 等.
 MOST_TITLES = 6
@@ -62,7 +58,7 @@ def _to_do_item(rows: Sequence[HeldRow]) -> TodoItem:
         }
         detail = "，".join(f"{label} {count} 件" for label, count in counts.items() if count)
         title = f"{len(rows)} 件事项待您办理"
-        url = url_for("matter.index", mine="y", lamp=ONLY_OLD if is_old(first.due_on) else None)
+        url = MATTER_SELECTIONS.url("own_old" if is_old(first.due_on) else "own")
         return matter_todo(title, detail, action="办理", url=url, due=_due_day(first))
     detail = "" if _due_day(first) else "没有期限"
     if first.is_complaint:
@@ -92,11 +88,9 @@ def _matters_held_by(account: Person, on: date) -> Rows:
     )
 
 
-def _overdue_items(_account: Account) -> Iterator[TodoItem]:
+def _overdue_items(account: Account) -> Iterator[TodoItem]:
     """Yield an item that tells the office about matters that are several working days overdue."""
-    until = eve(working_days_before(today(), in_force(OFFICE_AFTER), known_days()))
-    url = url_for("matter.index", lamp=Lamp.LATE.value)
-    yield from _due_item(date.min, until, state_text="逾期未办", action="查看", url=url)
+    return due_matter_items(account, "long_late", action="查看")
 
 
 def _own_report_items(account: Account) -> Iterator[TodoItem]:
@@ -118,29 +112,11 @@ def _is_dropped(matter: Matter) -> bool:
     return handled_as(matter).state is MatterState.DROPPED
 
 
-def due_matter_items(today: date, until: date) -> Iterator[TodoItem]:
-    """Yield an item for overdue matters, and one for matters that are due by `until`."""
-    late_url = url_for("matter.index", lamp=Lamp.LATE.value)
-    yield from _due_item(date.min, eve(today), state_text="逾期未办", action="查看事项", url=late_url)
-    yield from _due_item(today, until, state_text="到期", action="查看事项", url=url_for("matter.index"))
-
-
-def _due_item(since: date, until: date, *, state_text: str, action: str, url: str) -> Iterator[TodoItem]:
-    if rows := db.session.execute(_matters_due(since, until, first_current_day())).all():
-        item = _summary_item(rows, measure_word="件事", state_text=state_text, action=action, url=url)
-        first = rows[0]
-        yield item if is_old(first.due_on) else item.with_old_work(first.old_count, first.due_on)
-
-
-@built_once
-def _matters_due(since: date, until: date, current_since: date) -> Rows:
-    """Select the first matters that are due in this time, current before old. `day` is the earliest deadline of all."""
-    is_due = is_to_do(), Matter.due_on.between(since, until)
-    is_old_matter = Matter.due_on < current_since
-    earliest = select(func.min(Matter.due_on)).where(*is_due).correlate(None).scalar_subquery()
-    old_count = select(func.count(Matter.id)).where(*is_due, is_old_matter).correlate(None).label("old_count")
-    matters = _first_matters(earliest, *is_due).add_columns(Matter.due_on, old_count)
-    return matters.order_by(is_old_matter, Matter.due_on, Matter.id)
+def due_matter_items(person: Person, *selections: str, action: str) -> Iterator[TodoItem]:
+    """Yield an item for each of these selections of overdue or due matters."""
+    for name, rows, url in MATTER_SELECTIONS.counted(person, *selections):
+        item = _summary_item(rows, "件事", "到期" if name == "due" else "逾期未办", action=action, url=url)
+        yield item.with_deadlines([row.due_on for row in rows])
 
 
 def closed_matter_items(month: Period) -> Iterator[TodoItem]:
@@ -150,26 +126,14 @@ def closed_matter_items(month: Period) -> Iterator[TodoItem]:
             "matter.index", state=MatterState.DONE.value, track=track.value, since=month.since, until=month.until
         )
         if rows := db.session.execute(_matters_closed(track, month)).all():
-            yield _summary_item(rows, measure_word=f"件{track.label}", state_text="办结", action="查看结果", url=url)
+            item = _summary_item(rows, f"件{track.label}", "办结", action="查看结果", url=url)
+            yield replace(item, due=rows[0].ended_on)
 
 
 @built_once
 def _matters_closed(track: Track, month: Period) -> Rows:
-    closed = (Matter.state == MatterState.DONE, Matter.ended_on.between(month.since, month.until))
-    return _first_matters(Matter.ended_on, *closed, Matter.track == track).order_by(Matter.ended_on.desc(), Matter.id)
-
-
-def _first_matters(day_column: Any, *conditions: ColumnElement[bool]) -> Rows:
-    """Select the first matters, each with the total number of matches."""
-    total = select(func.count(Matter.id)).where(*conditions).correlate(None)  # unlike a window, it reads no titles
-    columns = (
-        day_column.label("day"),
-        Matter.title,
-        Matter.track,
-        Matter.is_direct,
-        total.scalar_subquery().label("total"),
-    )
-    return select(*columns).where(*conditions).limit(MOST_TITLES)
+    closed = Matter.state == MatterState.DONE, Matter.ended_on.between(month.since, month.until), Matter.track == track
+    return select(Matter.ended_on, *TITLE_COLUMNS).where(*closed).order_by(Matter.ended_on.desc(), Matter.id)
 
 
 def _overview_title(matter: Row[Any]) -> str:
@@ -179,15 +143,12 @@ def _overview_title(matter: Row[Any]) -> str:
     return "新反映的微实事" if is_provisional_title(matter.title, matter.track) else str(matter.title)
 
 
-def _summary_item(rows: Sequence[Row[Any]], *, measure_word: str, state_text: str, action: str, url: str) -> TodoItem:
-    """Return an item with the number of matters and their first titles, from the rows of `_first_matters`.
-
-    Equal titles are shown once, so only the number tells whether there are more matters.
-    """
-    first = rows[0]
-    names = first_five(dict.fromkeys(map(_overview_title, rows)))
-    title = f"{state_text}：{names}" if first.total == 1 else f"{first.total} {measure_word}{state_text}"
-    return matter_todo(title, names if first.total > 1 else "", action=action, url=url, due=first.day)
+def _summary_item(rows: Sequence[Row[Any]], measure_word: str, state_text: str, *, action: str, url: str) -> TodoItem:
+    """Return an item with the number of matters and their first titles. Equal titles are shown once."""
+    names = first_five(dict.fromkeys(map(_overview_title, rows[:MOST_TITLES])))
+    if len(rows) == 1:
+        return matter_todo(f"{state_text}：{names}", "", action=action, url=url)
+    return matter_todo(f"{len(rows)} {measure_word}{state_text}", names, action=action, url=url)
 
 
 TODO_SOURCES = (

@@ -1,14 +1,14 @@
 """Figures of matters for the appraisal.
 
 The figures of a unit include the units below it on the period's last day. Each figure lists the counted matters by
-code, without any text that villagers wrote. Direct reports (直接交镇) do not count.
+code, without any text that villagers wrote. Direct reports (直接交镇) count only on 全镇概览.
 """
 
 from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import and_, or_, select
+from sqlalchemy import and_, or_, select, true
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.core.clock import today
@@ -59,7 +59,9 @@ class StepDeadline(NamedTuple):
         return self.ended_on > self.due_on
 
 
-def answered_in_time(units: Sequence[Unit], since: date, until: date) -> Mapping[int, UnitFigure]:
+def answered_in_time(
+    units: Sequence[Unit], since: date, until: date, *, with_direct: bool = False
+) -> Mapping[int, UnitFigure]:
     """Return the share of reports due in the period that missed no deadline (微实事按时办结率), by unit id.
 
     Each report counts once (docs/rules.md#matters). Reports that were dropped or joined in time, and open reports that
@@ -69,7 +71,8 @@ def answered_in_time(units: Sequence[Unit], since: date, until: date) -> Mapping
     is_waiting = and_(Step.entry == ANSWER, Step.done_on.is_(None), Matter.state == MatterState.OPEN)
     query = select(Matter, Step).join(Step, Step.matter_id == Matter.id)
     query = query.where(Matter.track == Track.SMALL, Step.is_skipped.is_(False), or_(is_done, is_waiting))
-    in_order = _in_units(query, units, until).order_by(Step.entered_at.is_(None), Step.entered_at, Step.id)
+    query = _in_units(query, units, until, with_direct=with_direct)
+    in_order = query.order_by(Step.entered_at.is_(None), Step.entered_at, Step.id)
     steps_by_report = grouped_rows(db.session.execute(in_order))
     judged = (_judge_report(matter, steps, since, until) for matter, steps in steps_by_report.items())
     return _unit_figures(units, list(filter(None, judged)), until)
@@ -111,10 +114,10 @@ def complete_decisions(units: Sequence[Unit], since: date, until: date) -> Mappi
     return _unit_figures(units, counted_matters, until)
 
 
-def _in_units(query: Rows, units: Sequence[Unit], on: date) -> Rows:
+def _in_units(query: Rows, units: Sequence[Unit], on: date, *, with_direct: bool = False) -> Rows:
     """Restrict a query to the matters of these units and those below, and load their units."""
     unit_ids = [unit.id for unit in units_inside_on(units, on)]
-    query = query.where(Matter.unit_id.in_(unit_ids), Matter.is_direct.is_(False))
+    query = query.where(Matter.unit_id.in_(unit_ids), true() if with_direct else Matter.is_direct.is_(False))
     return query.options(joinedload(Matter.unit)).order_by(Matter.id)
 
 

@@ -44,7 +44,7 @@ from xiqiao.meetings.workflow.queries import awaiting_records, is_chair_offline,
 from xiqiao.meetings.workflow.readiness import is_late
 from xiqiao.meetings.workflow.sheets import ids_with_current_sheet
 from xiqiao.meetings.yearbook.actions import select_missing_yearbooks
-from xiqiao.organisation.models import Unit, UnitKind
+from xiqiao.organisation.models import Unit, UnitKind, path_order
 from xiqiao.organisation.queries import ids_inside
 from xiqiao.rulebook.queries import in_force
 
@@ -349,29 +349,33 @@ def _reminders(account: Person, on: date) -> Select[DutyReminder]:
 
 
 def _yearbook_lines(account: Account) -> Iterator[TodoItem]:
-    """Make one line for last year's missing 支部工作手册, and one for the outdated ones."""
+    """Make lines for last year's missing 支部工作手册 and the outdated ones. The office has one line, and one list."""
     year = today().year - 1
     if in_use_since().year > year:
         return
     books = db.session.execute(_missing_yearbooks(account, year)).all()
-    for verb, is_submitted in (("报送", False), ("重新报送", True)):
-        if units := [book for book in books if bool(book.submitted_at) == is_submitted]:
-            url = url_for("yearbook.index", year=year)
-            if len(units) == 1:
-                url = url_for("yearbook.show", unit_id=units[0].id, year=year)
-            names = first_five(unit.short_name for unit in units)
-            detail = f"{names}，报送以后记录有变动" if is_submitted else names
-            if holds_any(account, OFFICE):
-                yield meeting_todo(f"{len(units)} 个支部未{verb}{year}年支部工作手册", detail, action="查看", url=url)
-            else:
-                due = None if is_submitted else date(year + 1, 1, in_force(YEARBOOK_DAY))
-                yield meeting_todo(f"请{verb}{year}年支部工作手册", detail, action="报送手册", url=url, due=due)
+    is_office = holds_any(account, OFFICE)
+    for units in grouped_rows((is_office or not book.submitted_at, book) for book in books).values():
+        verb = "或".join(sorted({"重新报送" if unit.submitted_at else "报送" for unit in units}))
+        is_submitted = all(unit.submitted_at for unit in units)
+        url = url_for("yearbook.index", year=year)
+        if len(units) == 1:
+            url = url_for("yearbook.show", unit_id=units[0].id, year=year)
+        elif is_office:
+            url = url_for("yearbook.missing", unit_id=path_order(units[0].path)[0], year=year)
+        names = first_five(unit.short_name for unit in units)
+        detail = f"{names}，报送以后记录有变动" if is_submitted else names
+        if is_office:
+            yield meeting_todo(f"{len(units)} 个支部未{verb}{year}年支部工作手册", detail, action="查看", url=url)
+        else:
+            due = None if is_submitted else date(year + 1, 1, in_force(YEARBOOK_DAY))
+            yield meeting_todo(f"请{verb}{year}年支部工作手册", detail, action="报送手册", url=url, due=due)
 
 
 @built_once
 def _missing_yearbooks(account: Person, year: int) -> Rows:
     books = select_missing_yearbooks(["/"] if holds_any(account, OFFICE) else account.reach(*LOCAL), year)
-    return books.with_only_columns(Unit.id, Unit.short_name, books.selected_columns.submitted_at)
+    return books.with_only_columns(Unit.id, Unit.short_name, Unit.path, books.selected_columns.submitted_at)
 
 
 TODO_SOURCES = (

@@ -24,8 +24,8 @@ def from_visit(visit_id: int) -> Response:
     require("keep_outreach" if team_visit else "begin_matter_at", unit)
     refuse_without_note(visit)
     village_url = url_for("outreach.show", unit_id=village_of(unit).id)  # a team may not read the matters it begins
-    if matter := matters_of([visit]).get(visit.id):
-        return go_to_new_matter(matter, village_url)
+    if conversion := matters_of([visit]).get(visit.id):
+        return go_to_new_matter(conversion.matter, village_url)
     endpoint, label = ("outreach.write", "驻点记录") if team_visit else ("visit.show", "走访记录")
     form = chosen_form()
     return ask_and_begin_matter(

@@ -1,12 +1,10 @@
 """To-do items about units: terms of office that end, due 走访, and the initial setup (建档)."""
 
 from collections.abc import Iterator
-from datetime import date, timedelta
 
 from flask import url_for
-from sqlalchemy import Select, and_, exists, or_, select
+from sqlalchemy import and_, exists, select
 
-from xiqiao.accounts.grants.queries import local_units_looked_after
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
@@ -14,12 +12,10 @@ from xiqiao.core.dashboard import TodoItem, TodoSource, is_old, organisation_tod
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five, one_or_many
 from xiqiao.core.roles import LOCAL, OFFICE
-from xiqiao.members.models import Member, Post, Visit
-from xiqiao.members.settings import VISIT_NOTICE
-from xiqiao.members.visits.queries import open_visits
+from xiqiao.members.models import Member, Post
+from xiqiao.members.visits.selections import VISIT_SELECTIONS, notice_until
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.terms import announced_until
-from xiqiao.rulebook.queries import in_force
 from xiqiao.unit_pages.dues import terms_to_watch
 from xiqiao.unit_pages.first_week import has_members, setup_steps
 from xiqiao.unit_pages.main_jobs import main_jobs
@@ -58,31 +54,16 @@ def _setup_items(_account: Account) -> Iterator[TodoItem]:
         yield organisation_todo(f"建档下一步：{step.action}", step.progress_text, action="办理", url=step.url)
 
 
-def _visits_due(person: Person, until: date) -> Select[Visit]:
-    """Select the open visits of the units that the person looks after, and other visible ones in their name."""
-    is_of_branch = Visit.member.has(Member.branch_id.in_(local_units_looked_after(person, today())))
-    is_own = or_(is_of_branch, Visit.planned_by_name == person.name)
-    visits = open_visits(person).where(Visit.planned_for <= until, is_own)
-    return visits.order_by(None).order_by(Visit.planned_for, Visit.id)
-
-
 def _visit_items(person: Person) -> Iterator[TodoItem]:
-    """Yield one item for all due visits. The dashboard calls this only if `_visits_due` finds at least one."""
-    visits = db.session.scalars(_visits_due(person, _notice_until(today()))).all()
-    visits = sorted(visits, key=lambda visit: is_old(visit.planned_for))
-    names = first_five(visit.member.name for visit in visits if visit.member)
-    url = url_for("visit.index", open_only="y")
-    item = organisation_todo(f"{len(visits)} 次走访待进行", detail=names, action="登记", url=url)
-    yield item.with_deadlines([visit.planned_for for visit in visits])
-
-
-def _notice_until(on: date) -> date:
-    """Return the last planned day of the visits that the dashboard announces on that day."""
-    return on + timedelta(days=in_force(VISIT_NOTICE))
+    for _, visits, url in VISIT_SELECTIONS.counted(person, "due"):
+        in_order = sorted(visits, key=lambda visit: (is_old(visit.planned_for), visit.planned_for))
+        names = first_five(visit.name for visit in in_order)
+        item = organisation_todo(f"{len(visits)} 次走访待进行", detail=names, action="登记", url=url)
+        yield item.with_deadlines([visit.planned_for for visit in visits])
 
 
 TODO_SOURCES = (
-    TodoSource(_visit_items, roles=(*LOCAL, *OFFICE), query=_visits_due, until=_notice_until),
+    TodoSource(_visit_items, (*LOCAL, *OFFICE), lambda person, _: VISIT_SELECTIONS.query(person, "due"), notice_until),
     TodoSource(_term_items, roles=(*LOCAL, *OFFICE), query=terms_to_watch, until=announced_until),
     TodoSource(_setup_items, roles=OFFICE),
 )

@@ -17,7 +17,8 @@ from xiqiao.appraisal.sign_offs.amendments import confirm_amendment, prepare_ame
 from xiqiao.appraisal.stars.actions import change_star
 from xiqiao.appraisal.stars.lists import last_stars, station_stars
 from xiqiao.appraisal.stars.picture import town_targets
-from xiqiao.appraisal.stars.queries import reminder_counts, star_records
+from xiqiao.appraisal.stars.queries import star_records
+from xiqiao.appraisal.stars.selections import selected_stars
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.operations.schema import MIGRATIONS
@@ -109,7 +110,7 @@ def test_yearly_check_is_not_due_during_a_rectification(context):
     due_counts = []
     for version, (kind, deadline) in enumerate([(ChangeKind.RECTIFY, next_year), (ChangeKind.RECTIFIED, None)], 1):
         change_star(loaded_station(1), kind, today(), "抽查", deadline=deadline, version=version, **office())
-        due_counts.append(reminder_counts(next_year)["待年度复核"])
+        due_counts.append(len(selected_stars("recheck", next_year)))
     assert due_counts == [2, 3]
 
 

@@ -8,7 +8,7 @@ from openpyxl import load_workbook
 
 from tests.appraisal.results.helpers import DECIDED, MINUTE, change, concluded, settled
 from tests.appraisal.rounds.helpers import loaded_station
-from tests.matters.telling import LINE, accepted, done, joined, load, rated, reported
+from tests.matters.telling import LINE, accepted, done, edit, joined, load, rated, reported
 from tests.outreach.telling import arranged, heard, themed
 from tests.support.days import soon
 from tests.support.log import logged
@@ -16,6 +16,7 @@ from xiqiao.appraisal.models import ChangeKind
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.matters.models import MatterOrigin
+from xiqiao.matters.projects.actions import propose
 
 YEAR = today().year
 
@@ -81,3 +82,14 @@ def test_only_the_office_is_offered_the_lists_of_this_year_and_the_last(visitor,
     links = [f"/town/{year}/{name}/list.xlsx" for year in (YEAR, YEAR - 1)]
     offered = [[link in visitor(login).open(page).html for link in links] for login in ("zhou", "chen", "wen")]
     assert offered == [[True, True], [False, False], [False, False]]
+
+
+def test_note_whose_report_goes_on_as_a_project_is_not_called_finished(visitor, context):
+    office, note = visitor("zhou"), heard()
+    first, second = accepted(reported()), accepted(reported("巷口没有灯"))
+    first.origin, first.origin_id = MatterOrigin.VISIT, note.id
+    propose(first, "整条路一起改", edit=edit(first))
+    joined(load(first.id), load(second.id))
+    rated(done(load(second.id)))
+    assert rows_of(office, "outreach")[0][7] == "已答复，列为重点项目候选"
+    assert f"并入 {second.code}" in office.open(f"/outreach/{note.unit_id}")

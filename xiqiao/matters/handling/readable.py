@@ -9,7 +9,7 @@ from xiqiao.core.text.phones import without_phones
 from xiqiao.matters.models import ANSWER, EVALUATION, MILESTONES, NOTICE, Matter, Step
 from xiqiao.matters.reports.actions import reporter_account
 from xiqiao.matters.steps import is_vote
-from xiqiao.matters.workflow.vote_records import tally_text
+from xiqiao.matters.workflow.vote_records import shown_remark, tally_text
 
 _LONGEST_GIST = 30
 #: Heading of the result, by the entry of the step that states it.
@@ -34,6 +34,9 @@ class ReadableTexts:
 
     def step_text(self, step: Step) -> str:
         return "" if step.is_of_reporter and not self.may_read_reporter else self.text(step.text)
+
+    def remark(self, step: Step) -> str:
+        return self.text(shown_remark(step))
 
     def remark_label(self, step: Step) -> str:
         """Return the label of the step's remark. An import keeps a project's rating there, as it was written."""

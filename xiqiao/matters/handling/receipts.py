@@ -4,19 +4,21 @@ from datetime import date
 from typing import Any
 
 from sqlalchemy import Select, and_, or_, select
+from sqlalchemy.orm import selectinload
 
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.http.ids import id_in, is_proved
 from xiqiao.core.storage.statements import built_once
-from xiqiao.matters.deadlines import countdown_today
-from xiqiao.matters.models import ANSWER, RATING, RECEIPT, Matter, MatterState
+from xiqiao.matters.deadlines import Lamp, countdown_today
+from xiqiao.matters.models import ANSWER, MILESTONES, RATING, RECEIPT, SELECTION, Matter, MatterState, Step
 from xiqiao.matters.projects.actions import linked_matter_id
-from xiqiao.matters.queries import WHOLE, handled_as, is_answered, reported_by
+from xiqiao.matters.queries import WHOLE, handled_as, is_answered, join_chain, reported_by
 from xiqiao.matters.settings import REMINDER_TIME
 from xiqiao.matters.steps import rating_step
 from xiqiao.matters.workflow.closing import is_rateable
+from xiqiao.organisation.town_names import town_names
 
 #: Only this many of a person's newest reports are checked for news.
 MOST_CHECKED = 20
@@ -55,18 +57,47 @@ def find_by_receipt(code: str) -> Matter | None:
 
 def progress_values(own_matter: Matter) -> dict[str, Any]:
     """Return the state of a report as template values, for its receipt and for phone calls."""
-    matter = handled_as(own_matter)
-    project_id = linked_matter_id(matter) if matter.is_reported else None
-    steps = own_matter.steps if own_matter is matter else [*own_matter.steps, *matter.steps]
+    chain = join_chain(own_matter)
+    matter = chain[-1]
+    countdown = countdown_today()
+    is_answered = rating_step(matter.steps) is not None
+    history = _answers_and_ratings(own_matter, matter)
+    answers = [step for step in history if step.entry == ANSWER]
+    is_repeated = bool(answers) and matter.is_open and not is_answered
+    earlier_count = len(history) if is_repeated else history.index(answers[-1]) if answers else 0
+    project_id = next(filter(None, (linked_matter_id(report) for report in chain if report.is_reported)), None)
     return {
         "own_matter": own_matter,
         "matter": matter,
-        "countdown": countdown_today(),
-        "is_answered": rating_step(matter.steps) is not None,
-        "answers": [step for step in steps if step.entry == ANSWER and step.is_carried_out],
-        "ratings": [
-            *(step for step in own_matter.steps if step.entry == RATING and step.satisfaction),
-            *(step for step in matter.steps if step.satisfaction and step.details.get("report") == own_matter.id),
-        ],
-        "project": db.session.get(Matter, project_id) if project_id else None,
+        "has_deadline": countdown.lamp(matter) is not None,
+        "is_late": countdown.lamp(matter) is Lamp.LATE,
+        "is_answered": is_answered,
+        "is_repeated": is_repeated,
+        "history": history,
+        "earlier_steps": history[:earlier_count],
+        "project_sentence": _project_sentence(project_id) if project_id else "",
     }
+
+
+def _answers_and_ratings(own_matter: Matter, matter: Matter) -> list[Step]:
+    """Return the answers that the reporter got and her own ratings, in the order of their entry."""
+    steps = {
+        *(step for step in (*own_matter.steps, *matter.steps) if step.entry == ANSWER and step.is_carried_out),
+        *(step for step in own_matter.steps if step.entry == RATING and step.satisfaction),
+        *(step for step in matter.steps if step.satisfaction and step.details.get("report") == own_matter.id),
+    }
+    return sorted(steps, key=lambda step: (step.entered_at, step.id))
+
+
+def _project_sentence(project_id: int) -> str:
+    """Say how far the project has come. A receipt needs no sign-in, so it quotes nothing that staff typed there."""
+    query = select(Matter).where(Matter.id == project_id).options(selectinload(Matter.steps))
+    project = db.session.scalars(query).one()
+    is_listed = any(step.entry in (SELECTION, MILESTONES) and step.done_on for step in project.steps)
+    if project.state is MatterState.DONE:
+        progress = "，项目已经办结"
+    elif project.state is MatterState.DROPPED:
+        progress = "，列入清单以后不再办理了" if is_listed else "，这次没有列入清单"
+    else:
+        progress = "，列入了清单，正在办" if is_listed else ""
+    return f"一件小事解决不了，已经报为{town_names().level}重点项目候选{progress}。"

@@ -40,7 +40,7 @@ def index() -> Response:
         try:
             query = filtered_matters(form, current_user)
             matters = paginate(query.options(*queries.ROW), form.number.data)
-            if form.number.data == 1 and form.lamp.data != ONLY_OLD:
+            if form.number.data == 1 and form.lamp.data != ONLY_OLD and not form.only.data:
                 old_count = count_old(query)
         except RuleBroken as error:  # too many words to search for
             form.words.errors = [error.sentence]

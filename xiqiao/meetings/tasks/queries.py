@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from sqlalchemy import ColumnElement, Select, or_, select
+from sqlalchemy import ColumnElement, Select, and_, or_, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.calendar.days.working_days import Days, working_days_between
@@ -55,9 +55,9 @@ def listed_tasks(person: Person, *, is_closed: bool | None, only_own: bool, only
     return tasks.where(Task.problem != "") if only_rectifying else tasks
 
 
-def open_tasks(until: date) -> Select[Task]:
-    """Select open tasks that are due by that day, except those whose matter is finished."""
-    return select(Task).where(Task.closed_on.is_(None), Task.due_on <= until, ~has_finished_target())
+def is_due_by(until: date) -> ColumnElement[bool]:
+    """SQL: the task is open and due by that day, and its matter is not finished."""
+    return and_(Task.closed_on.is_(None), Task.due_on <= until, ~has_finished_target())
 
 
 def owners_elsewhere(task: Task) -> list[Member]:
