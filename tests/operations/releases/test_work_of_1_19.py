@@ -104,14 +104,9 @@ def test_official_keeps_the_answered_event_and_gets_the_other_when_it_names_his_
     assert UNANSWERED in visitor().open(card)
 
 
-def test_task_of_a_proposed_report_stays_closed_until_it_is_reopened_and_then_stays_open(visitor, in_db):
+def test_upgrade_reopens_the_task_of_a_proposed_report_and_it_stays_open(visitor, in_db):
     feng = visitor("feng")
-    in_db(nightly)
-    assert str(in_db(lambda: one(Task).closed_on)) == "2026-12-27"
-    report = feng.open(link_called(feng.open("/matters/2"), "来自微实事"))
-    task = feng.open(link_called(report, "来自会议任务"))
-    assert "重开任务" in task
-    feng.submit(task, "/tasks/1/reopening", status=303, text="排水管还没有铺")
+    assert "升级时重开" in feng.open("/tasks/1")
     in_db(nightly)
     assert in_db(lambda: one(Task).closed_on) is None
     tasks = feng.open("/tasks")
