@@ -25,6 +25,7 @@
     }
 
     function answer(remaining) {
+      if (remaining > 0) xiqiao.sharedPhone.noteSession();
       if (remaining > 130) {
         element.textContent = '';
         wait(remaining - 120);
@@ -41,6 +42,7 @@
     function expired() {
       window.clearTimeout(timer);
       show('warn', '登录已过期', '已填内容还在页面上。按保存后会请您重新登录。');
+      xiqiao.sharedPhone.noteExpiry();
     }
 
     /* A 401 and a redirect to the sign-in page both mean that the session has ended. */
