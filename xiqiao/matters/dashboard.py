@@ -104,7 +104,7 @@ def _own_report_items(account: Account) -> Iterator[TodoItem]:
     if _is_dropped(own_matter):
         news = "未予办理"
         detail = "请看原因，不同意的可以提。"
-    url = url_for("report_receipt.show", code=own_matter.report.receipt if own_matter.report else "")
+    url = url_for("own_receipt.show_own", matter_id=own_matter.id)
     yield matter_todo(f"{news}：{title_of(own_matter.text)}", detail, action="查看", url=url)
 
 

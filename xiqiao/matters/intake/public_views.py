@@ -1,7 +1,8 @@
 """Public pages: report a 微实事 at a station, and follow it by its receipt.
 
 A receipt is a URL with a secret code. Its page shows the state of the report and takes the rating. A wrong code gives
-404, and so does the form until the office enables it.
+404, and so does the form until the office enables it. A signed-in reporter gets a URL that needs her account instead,
+since a shared browser keeps URLs in its history.
 """
 
 from types import SimpleNamespace
@@ -9,16 +10,17 @@ from types import SimpleNamespace
 from flask import Blueprint, Response, abort, url_for
 from flask_login import current_user
 
-from xiqiao.core.authority import outward
+from xiqiao.core.authority import outward, require
 from xiqiao.core.clock import now
 from xiqiao.core.forms import Form
 from xiqiao.core.http.outward import outward_url, proved_by
-from xiqiao.core.pages import flash_message, redirect_to, render_page
+from xiqiao.core.lookups import one_or_404
+from xiqiao.core.pages import flash_message, redirect_to, redirect_to_path, render_page
 from xiqiao.files.chosen import keep_chosen
 from xiqiao.matters.handling.forms import RatingForm
 from xiqiao.matters.handling.receipts import find_by_receipt, progress_values
 from xiqiao.matters.models import Matter, MatterOrigin, Satisfaction
-from xiqiao.matters.queries import handled_as
+from xiqiao.matters.queries import handled_as, reported_by
 from xiqiao.matters.reports.actions import reporter_account
 from xiqiao.matters.reports.forms import MatterObjectionForm, PublicReportForm
 from xiqiao.matters.reports.open_reports import open_reports_at
@@ -32,6 +34,7 @@ from xiqiao.rulebook.queries import in_force
 
 stations = Blueprint("station_report", __name__, url_prefix="/s/<code>")
 receipts = Blueprint("report_receipt", __name__, url_prefix="/m/<code>")
+own_receipts = Blueprint("own_receipt", __name__, url_prefix="/matters/mine/<int:matter_id>")
 
 
 def _open_station(code: str) -> Place | None:
@@ -94,9 +97,37 @@ def report_and_handled_matter(code: str) -> tuple[Matter, Matter]:
 @outward
 @proved_by(find_by_receipt)
 def show(code: str) -> Response:
+    return _receipt_page(
+        code, url_for("report_receipt.show", code=code), url_for("report_receipt.give_rating", code=code)
+    )
+
+
+def _own_code(matter_id: int) -> str:
+    require("list_matters")
+    own_report = one_or_404(reported_by(current_user), matter_id).report or abort(404)
+    return own_report.receipt
+
+
+@own_receipts.route("", methods=["GET", "POST"])
+def show_own(matter_id: int) -> Response:
+    path = url_for("own_receipt.show_own", matter_id=matter_id)
+    return _receipt_page(
+        _own_code(matter_id), path, path, link_path=url_for("own_receipt.show_link", matter_id=matter_id)
+    )
+
+
+@own_receipts.post("/link")
+def show_link(matter_id: int) -> Response:
+    """Show the secret link of one's own receipt."""
+    url = outward_url("report_receipt.show", code=_own_code(matter_id))
+    return render_page("matters/intake/receipt_link.html", url=url, matter_id=matter_id)
+
+
+def _receipt_page(code: str, path: str, form_path: str, link_path: str = "") -> Response:
     """Show the state of a report, and take the reporter's rating, or the objection to a matter that was dropped.
 
     A rating that arrives after the matter was dropped is not kept; the page asks for an objection instead.
+    With `link_path`, a button to it stands for the secret link.
     """
     own_matter, matter = report_and_handled_matter(code)
     by = current_user if current_user.is_authenticated else reporter_account(own_matter)
@@ -114,13 +145,14 @@ def show(code: str) -> Response:
     if form.validate_and_run(save, SimpleNamespace(version=matter.version)):
         is_satisfied = "satisfaction" in form and form.satisfaction.data is not Satisfaction.DISSATISFIED
         flash_message("谢谢，已经记下。" if is_satisfied else "已经记下，会接着办。")
-        return redirect_to("report_receipt.show", code=code)
+        return redirect_to_path(path)
     if form.is_submitted():  # the refused action was rolled back, so the matters are loaded again
         own_matter, matter = report_and_handled_matter(code)
     return render_page(
         "matters/intake/receipt.html",
         form.status,
-        code=code,
+        form_path=form_path,
+        link_path=link_path,
         form=form,
         url=outward_url("report_receipt.show", code=code),
         is_rateable=is_rateable(own_matter, matter),
