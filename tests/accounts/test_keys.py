@@ -126,6 +126,10 @@ EVENTS = {
     "clerk: 结束所有登录": (is_signed_out(lambda: CLERK), "clerk.session"),
     "clerk: 换发新卡": (stored(lambda: card_path("冯月好")), CARD),
     "clerk: 停用订阅链接": (stored(stop_feed), "feed.in feed.out"),
+    "clerk: --void-password": (
+        stored(lambda: rescue_slip(CLERK, "手机丢了", now(), resets_factor=True)),
+        "clerk.password clerk.session clerk.slip feed.in feed.out replies.for.others",
+    ),
     "clerk disabled": (stored(lambda: disable(CLERK)), HER_ACCOUNT),
     "clerk disabled, restored": (
         stored(lambda: disable(CLERK), lambda: enable(CLERK)),
@@ -148,11 +152,11 @@ EVENTS = {
     "judge: 结束所有登录": (is_signed_out(lambda: JUDGE), "judge.session own.slip.session"),
     "judge: 重置动态口令": (
         stored(lambda: reset_second_factor(account(JUDGE), by=account("axi"), at=now())),
-        "judge.factor judge.session own.slip.session",
+        f"judge.password judge.factor judge.session {OWN_SLIP}",
     ),
     "judge: --reset-factor": (
         stored(lambda: rescue_slip(JUDGE, "手机丢了", now(), resets_factor=True)),
-        "judge.factor judge.session judge.act.slip own.slip.session",
+        f"judge.password judge.factor judge.session judge.act.slip {OWN_SLIP}",
     ),
     "judge disabled": (
         stored(lambda: disable(JUDGE)),

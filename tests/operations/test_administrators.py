@@ -25,5 +25,7 @@ def test_unknown_login_gets_the_logins_of_the_present_administrators(app, in_db)
     assert "请加上 --role" in refusal(app, in_db, "xitong")
 
 
-def test_reset_of_a_missing_second_factor_says_to_leave_the_option_out(app, in_db):
-    assert "请去掉 --reset-factor" in refusal(app, in_db, "axi", "--reset-factor")
+def test_void_password_needs_no_second_factor(app, in_db):
+    result = app.test_cli_runner().invoke(args=["admin-slip", "axi", "--void-password", "--reason", "有人闯入"])
+    assert "激活码" in result.output
+    assert in_db(lambda: account("axi").password_hash) is None

@@ -18,7 +18,12 @@ from xiqiao.operations.administrators import rescue_slip
     type=click.Choice([role.value for role in Role if role in ESSENTIAL]),
     help="同时授予这个角色：没有人担任时用。没有这个账号的，新开一个",
 )
-@click.option("--reset-factor", is_flag=True, help="同时重置动态口令：手机丢了、换了时用")
+@click.option(
+    "--reset-factor",
+    "--void-password",
+    is_flag=True,
+    help="马上作废密码、动态口令、登录和日历订阅：手机丢了，或者密码被别人知道时用",
+)
 @with_appcontext
 def admin_slip(login: str, reason: str, role: str | None, reset_factor: bool = False) -> None:
     try:

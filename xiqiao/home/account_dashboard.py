@@ -10,6 +10,7 @@ from sqlalchemy.orm import joinedload
 from xiqiao.accounts.grants.essential_roles import vacancies
 from xiqiao.accounts.grants.queries import expiring_grants, grants_of, open_grants
 from xiqiao.accounts.grants.role_differences import heads_needing_account
+from xiqiao.accounts.grants.suspension import suspended_grants
 from xiqiao.accounts.local_accounts import keeps_local_accounts, local_account_condition, local_grantor_label
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.accounts.queries import STATES, awaits_role
@@ -101,6 +102,27 @@ def _grant_lines(_account: Account) -> Iterator[TodoItem]:
         )
 
 
+def _suspension_lines(_account: Account) -> Iterator[TodoItem]:
+    for grant in db.session.scalars(
+        suspended_grants(today()).options(joinedload(Grant.account), joinedload(Grant.unit))
+    ):
+        url = url_for("grants.suspension", grant_id=grant.id)
+        title = f"{grant.account.name}的授权已暂停，等您确认"
+        yield administration_todo(title, detail=grant.title, action="去确认", url=url, due=today())
+
+
+def _own_suspended_grants(account: Person, on: date) -> Select[Grant]:
+    return suspended_grants(on).where(Grant.account_id == account.id)
+
+
+def _own_suspension_lines(account: Account) -> Iterator[TodoItem]:
+    for grant in db.session.scalars(_own_suspended_grants(account, today())):
+        title = f"您的“{town_wording(grant.role.label)}”权限已暂停"
+        yield administration_todo(
+            title, detail="仍要用的，请找安全管理员确认", action="我的权限", url=url_for("me.show")
+        )
+
+
 def _log_lines(_account: Account) -> Iterator[TodoItem]:
     """Ask every day to note the newest hash of the log (链头), by which later tampering can be found."""
     detail = f"共 {head().seq} 条。请打开日志，抄录完整的链头，离线留存"
@@ -164,6 +186,8 @@ TODO_SOURCES = (
     TodoSource(_account_lines, roles=("system_admin",)),
     TodoSource(_job_lines, roles=("system_admin",)),
     TodoSource(_grant_lines, roles=("security_admin",)),
+    TodoSource(_suspension_lines, roles=("security_admin",), query=lambda _account, on: suspended_grants(on)),
+    TodoSource(_own_suspension_lines, query=_own_suspended_grants),
     TodoSource(_log_lines, roles=("audit_admin",)),
     TodoSource(_expiring_role_lines),
     TodoSource(_missing_account_lines, roles=("system_admin", "security_admin")),

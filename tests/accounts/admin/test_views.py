@@ -173,15 +173,16 @@ def test_recorder_sees_only_the_accounts_of_their_own_branch(visitor):
     assert visitor("feng").open("/accounts").html.count('name="chosen"') == 3  # herself, 何炳坤, 麦小苗
 
 
-def test_second_factor_reset_clears_the_secret_and_ends_sessions(in_db, visitor):
+def test_second_factor_reset_warns_voids_the_password_and_prints_a_slip(in_db, visitor):
     person, admin = visitor("feng"), visitor("axi")
     assert "没有启用动态口令" in admin.post("/accounts/12/second-factor/reset")
     with in_db:
         account("feng").totp_secret = "A" * 32
-    admin.fill_in("/accounts/12", "/accounts/12/second-factor/reset")
+    assert "密码、所有登录和账号里的日历订阅马上失效" in admin.open("/accounts/12/second-factor/reset")
+    assert "激活码" in admin.fill_in("/accounts/12/second-factor/reset", status=200)
     person.open("/me", status=303)
     with in_db:
-        assert account("feng").totp_secret is None
+        assert (account("feng").totp_secret, account("feng").password_hash) == (None, None)
         assert one(Entry, act="account.second_factor_reset").facts == {}, "nobody gave a reason"
 
 

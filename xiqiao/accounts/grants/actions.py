@@ -2,7 +2,7 @@
 
 from datetime import date, datetime
 
-from sqlalchemy import or_
+from sqlalchemy import or_, update
 
 from xiqiao.accounts.grants.essential_roles import is_shut_out, keeping_essential_roles
 from xiqiao.accounts.grants.office_access import end_office_access
@@ -16,7 +16,7 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken, refuse
-from xiqiao.core.roles import LOCAL, Role, why_not_together
+from xiqiao.core.roles import LOCAL, TOWN_WIDE, Role, why_not_together
 from xiqiao.core.times.spans import within
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import town
@@ -76,6 +76,9 @@ def give_grant(
         given_at=at,
         delegated_from_id=lent_from.id if lent_from else None,
     )
+    if role in TOWN_WIDE and lent_from is None:  # this confirms a suspended grant
+        suspended = update(Grant).filter_by(account_id=account.id, role=role, is_suspended=True)
+        db.session.execute(suspended.values(is_suspended=False))
     db.session.add(grant)
     audit_log(
         "grant.delegated" if lent_from else "grant.given",

@@ -5,9 +5,9 @@ has its own counter (OWASP device cookies), so guesses from elsewhere do not blo
 """
 
 from datetime import datetime, timedelta
-from functools import partial
+from math import ceil
 
-from sqlalchemy import ColumnElement, func, select
+from sqlalchemy import ColumnElement, select, update
 from sqlalchemy.orm import Session as DatabaseSession
 
 from xiqiao.accounts.models import Account, FailedAttempt, digest, normal_login
@@ -32,25 +32,31 @@ def login_digest(login: str, account: Account | None) -> str:
     return digest(account.public_id if account is not None else normal_login(login))
 
 
-def is_throttled(login: str, account: Account | None, at: datetime) -> bool:
-    """Return whether this browser must wait after too many failures. An unknown login is treated like a known one."""
+def minutes_to_wait(login: str, account: Account | None, at: datetime) -> int:
+    """Return how long this browser must wait after too many failures. An unknown login is treated like a known one."""
+    device = known_device(account)
+    is_same_device = FailedAttempt.device_digest == device  # all unknown browsers count as one
     is_same_login = FailedAttempt.login_digest == login_digest(login, account)
-    count = partial(count_failures, db.session(), at=at)
-    if device := known_device(account):
-        is_same_device = FailedAttempt.device_digest == device
-        return count(is_same_login, is_same_device, minutes=GUESS_MINUTES) >= GUESSES_PER_ACCOUNT
-    is_unknown_device = FailedAttempt.device_digest.is_(None)
-    is_same_address = FailedAttempt.address == client_ip()
-    return (
-        count(is_same_login, is_unknown_device, minutes=GUESS_MINUTES) >= GUESSES_PER_ACCOUNT
-        or count(is_same_address, is_unknown_device, minutes=ADDRESS_MINUTES) >= GUESSES_PER_ADDRESS
-    )
+    session = db.session()
+    wait = _wait(session, is_same_login & is_same_device, GUESSES_PER_ACCOUNT, minutes=GUESS_MINUTES, at=at)
+    if device:
+        return wait
+    is_same_address = is_same_device & (FailedAttempt.address == client_ip())
+    return max(wait, _wait(session, is_same_address, GUESSES_PER_ADDRESS, minutes=ADDRESS_MINUTES, at=at))
 
 
-def count_failures(session: DatabaseSession, *conditions: ColumnElement[bool], at: datetime, minutes: int) -> int:
-    """Count the recent failed attempts that fulfil these conditions."""
-    is_recent = FailedAttempt.at.between(at - timedelta(minutes=minutes), at)
-    return session.scalar(select(func.count()).where(is_recent, *conditions)) or 0
+def _wait(session: DatabaseSession, condition: ColumnElement[bool], limit: int, *, minutes: int, at: datetime) -> int:
+    """Return the minutes until fewer than `limit` of these failures lie within the last `minutes`; 0 if they do now."""
+    since = at - timedelta(minutes=minutes)
+    times = select(FailedAttempt.at).where(condition, FailedAttempt.at.between(since, at))
+    decisive_at = session.scalar(times.order_by(FailedAttempt.at.desc()).offset(limit - 1).limit(1))
+    return ceil((decisive_at - since) / timedelta(minutes=1)) if decisive_at else 0
+
+
+def forgive_failures(account: Account) -> None:
+    """Stop counting the failures against the account. They still count against their addresses."""
+    failures = update(FailedAttempt).filter_by(login_digest=login_digest(account.login, account))
+    db.session.execute(failures.values(login_digest="-"))
 
 
 def record_failure(login: str, account: Account | None, reason: str, at: datetime) -> None:
@@ -65,7 +71,7 @@ def record_failure(login: str, account: Account | None, reason: str, at: datetim
         session.flush()
         # GB/T 22239-2019 8.1.4.1 counts the failures from all devices together.
         is_same_login = FailedAttempt.login_digest == key
-        if lockable_id and count_failures(session, is_same_login, at=at, minutes=LOCK_MINUTES) >= GUESSES_PER_ACCOUNT:
+        if lockable_id and _wait(session, is_same_login, GUESSES_PER_ACCOUNT, minutes=LOCK_MINUTES, at=at):
             locked_account = session.get_one(Account, lockable_id)
             if not is_locked(locked_account, at):  # else the owner's own attempts would lengthen the lock
                 locked_account.locked_until = at + timedelta(minutes=LOCK_MINUTES)
