@@ -12,7 +12,7 @@ def calls():
         for node in nodes(path):
             if not (isinstance(node, ast.Call) and isinstance(node.func, ast.Name)):
                 continue
-            if node.func.id in ("audit_log", "record_access"):
+            if node.func.id in ("audit_log", "record_access", "record_elsewhere"):
                 keys = {keyword.arg for keyword in node.keywords} - {"by", "about", "unit_path"}
             elif node.func.id == "record_each" and isinstance(node.args[0], ast.Constant):
                 facts = next(each for each in ast.walk(node.args[1]) if isinstance(each, ast.Dict))

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any, cast
 
-from sqlalchemy import Table, insert, select
+from sqlalchemy import Connection, Table, insert, select
 from sqlalchemy.orm import Session, SessionTransaction
 
 from xiqiao.audit.catalogue import CATALOGUE
@@ -62,6 +62,12 @@ def record_access(act: str, *, by: Person | None, about: Reference | None = None
     write_afterwards(
         partial(_append, act=act, facts_by_entry=[facts], shared_columns=_shared_columns(by, about, NOTHING))
     )
+
+
+def record_elsewhere(act: str, connection: Connection, **facts: Any) -> None:
+    """Append an entry of the system to the log of another database. The log's columns have never changed."""
+    with Session(connection) as session:
+        _append(session, act, [facts], shared_columns=_shared_columns(None, None, NOTHING))
 
 
 def _shared_columns(by: Person | None, about: Any, unit_path: str) -> dict[str, Any]:

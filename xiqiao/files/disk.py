@@ -2,6 +2,7 @@
 
 import hashlib
 import os
+import secrets
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -88,3 +89,15 @@ def link_or_copy(source: Path, target: Path) -> None:
             shutil.copy2(source, part)
             sync_file(part)
             part.rename(target)
+
+
+def put_copy(source: Path) -> None:
+    """Store a copy of an attachment. It replaces the stored file by a rename, since backups may link that file."""
+    target = path_of(source.name)
+    target.parent.mkdir(parents=True, exist_ok=True)
+    # The name is random, since two processes may copy the same attachment.
+    with gone_afterwards(target.with_name(f"{PART}{secrets.token_hex(32)}")) as part:
+        shutil.copyfile(source, part)
+        sync_file(part)
+        part.replace(target)
+    sync_folder(target.parent)

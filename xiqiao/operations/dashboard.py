@@ -22,6 +22,7 @@ _OFFICE_LABELS = {
     "备份": "备份失败",
     "备份磁盘": "备份磁盘不能用或空间不足",
     "磁盘": "磁盘空间不足",
+    "附件备份": "磁盘空间不足",
     "附件": "附件损坏或丢失",
     LOST_ATTACHMENTS: "附件损坏或丢失",
     "证书": "证书将到期、已到期或读不出",
@@ -80,7 +81,7 @@ def _office_items(_person: Person) -> Iterator[TodoItem]:
 
 
 def _restore_items(_person: Person) -> Iterator[TodoItem]:
-    """Yield an item for a recent restore, which has brought revoked access back."""
+    """Yield an item for a recent restore, after which work must be done again."""
     title = "数据退回到了较早的备份"
     url = url_for("manual.show", name="setup", _anchor=title)
     for sentence in db.session.scalars(_RESTORE).all():

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shutil
 import stat
 from dataclasses import replace
 
@@ -20,12 +19,10 @@ from xiqiao.cli import main
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.files.models import File
-from xiqiao.files.store import path_of, store_content
+from xiqiao.files.store import path_of
 from xiqiao.operations.backups import databases
 from xiqiao.operations.backups.actions import create_backup, list_backups
 from xiqiao.operations.backups.replacing import replace_sqlite
-from xiqiao.operations.backups.restore import verify
-from xiqiao.operations.errors import BackupError
 from xiqiao.operations.schema import known_revision
 
 pytestmark = pytest.mark.both_engines
@@ -152,15 +149,7 @@ def test_restore_refuses_a_backup_from_a_newer_version(run, app):
 
 @of_either
 def test_restored_attachment_is_not_hard_linked_to_the_backup(run, app, backup, attachment):
-    """A damaged file comes back by a rename: writing into it would write into every backup linked to it."""
     with app.app_context():
-        path_of(attachment).write_bytes(b"damaged in place.....!")  # in place: the backup shares these octets
-        with pytest.raises(BackupError):
-            verify(backup)
-        path_of(attachment).unlink()
-        store_content(b"minutes of the meeting")
-        (backup.folder / "files" / attachment[:2] / attachment).unlink()
-        shutil.copyfile(path_of(attachment), backup.folder / "files" / attachment[:2] / attachment)
         path_of(attachment).write_bytes(b"damaged in place.....!")
     assert run("backup", "restore", backup.name, "--yes")[0] == 0
     with app.app_context():
@@ -188,10 +177,10 @@ def test_backup_and_restore_write_files_with_mode_600(app, settings, monkeypatch
 
 def test_restore_deletes_the_leftover_wal_of_a_missing_sqlite_file(tmp_path, settings, monkeypatch):
     monkeypatch.setattr("xiqiao.operations.backups.replacing.settings", lambda: replace(settings, instance=tmp_path))
-    (tmp_path / databases.SQLITE_COPY).write_text("restored")
+    (tmp_path / databases.SQLITE_COPY).touch()
     log = tmp_path / "xiqiao.sqlite3-wal"
     log.write_text("left by a crash")
-    assert replace_sqlite(tmp_path) is None
+    assert replace_sqlite(tmp_path, lambda connection: None) is None
     assert not log.exists()
 
 

@@ -36,17 +36,15 @@ def rot(files, digest):
     os.utime(place_in(files, digest), ns=(status.st_atime_ns, status.st_mtime_ns))
 
 
-@pytest.mark.parametrize(("has_backup_disk", "expected"), [(False, 1), (True, 2)])
-def test_night_reads_an_attachment_once_on_each_disk(
-    context, attachment, request, monkeypatch, has_backup_disk, expected
-):
+@pytest.mark.parametrize("has_backup_disk", [False, True])
+def test_night_reads_the_original_and_the_copy_once(context, attachment, request, monkeypatch, has_backup_disk):
     if has_backup_disk:
         request.getfixturevalue("disk")
     create_backup()
     paths = []
     monkeypatch.setattr(readings, "is_intact", lambda path: paths.append(path) or is_intact(path))
     assert errors_of_the_next_night() == []
-    assert len(paths) == expected
+    assert len(paths) == 2
 
 
 def test_each_night_reads_again_and_repairs_the_data(context, attachment, disk, settings):
@@ -56,18 +54,18 @@ def test_each_night_reads_again_and_repairs_the_data(context, attachment, disk, 
     assert is_intact(path_of(attachment))
 
 
-def test_night_links_no_rotten_copy_and_leaves_the_older_backup_as_it_is(context, attachment, disk):
+def test_night_repairs_a_rotten_copy_on_the_backup_disk(context, attachment, disk):
     nightly.nightly()
     rot(list_backups()[0].files, attachment)
     assert errors_of_the_next_night() == []
     older, newer = sorted(list_backups(), key=lambda backup: backup.made_at)
-    assert [is_intact(place_in(backup.files, attachment)) for backup in (older, newer)] == [False, True]
+    assert [is_intact(place_in(backup.files, attachment)) for backup in (older, newer)] == [True, True]
 
 
-def test_night_finds_a_rotten_copy_in_a_backup_made_earlier_that_day(context, attachment, disk):
+def test_night_repairs_a_rotten_copy_in_a_backup_made_earlier_that_day(context, attachment, disk):
     rot(create_backup().files, attachment)
     nightly.nightly()
-    assert [error.subject for error in night_problems()] == ["恢复演练"]
+    assert [error.subject for error in night_problems()] == []
 
 
 def test_attachment_that_changes_during_the_night_is_read_again(context, attachment, settings):

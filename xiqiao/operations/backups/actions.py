@@ -33,6 +33,7 @@ from xiqiao.operations.backups.folder import claim_folder, folder_error, note_ot
 from xiqiao.operations.backups.manifest import Backup, manifest_entry, write_manifest
 from xiqiao.operations.backups.replacing import RESTORING
 from xiqiao.operations.backups.room import backups_to_remove, octets_needed
+from xiqiao.operations.backups.second_copies import separate_attachments
 from xiqiao.operations.backups.summaries import summarised_backups
 from xiqiao.operations.errors import ERRORS, BackupError, as_backup_error, cause_of, refuse_without_room
 from xiqiao.operations.schema import why_not_served
@@ -104,7 +105,10 @@ def _copy_everything(root: Path, *, keeps_others: bool) -> Backup:
     has_made_room = not keeps_others and make_room(sources)
     claim_folder()
     with gone_afterwards(Path(tempfile.mkdtemp(prefix=PART, dir=root))) as part:
-        return write_backup(part, sources, has_made_room=has_made_room)
+        backup = write_backup(part, sources, has_made_room=has_made_room)
+    # Links of earlier releases wait for the night, since an upgrade stops the service.
+    separate_attachments(source.path.name for source in sources if source.path.is_relative_to(settings().files_folder))
+    return backup
 
 
 def wanted_digests() -> set[str]:
@@ -167,7 +171,7 @@ def delete_leftovers(is_alone: bool) -> None:
     files = settings().files_folder
     delete_unfinished(settings().backups.glob(f"{PART}*"), is_alone=is_alone)
     delete_unfinished(database.parent.glob(f"{database.name}{RESTORING}"), is_alone=is_alone)
-    # A restore names its unfinished files by their digests. Uploads hold no lock, so only their old files are deleted.
+    # Unfinished copies have names as long as a digest. Uploads hold no lock, so only their old files are deleted.
     delete_unfinished(files.glob(f"??/{PART}{'?' * DIGEST_LENGTH}"), is_alone=is_alone)
     delete_unfinished(files.glob(f"??/{PART}*"), is_alone=False)
     if is_alone and not settings().is_sqlite:
@@ -182,7 +186,7 @@ def free_name(root: Path) -> Path:
 
 
 def copy_files(target: Path) -> None:
-    """Add the whole attachments that the folder lacks. They never change, so a link is a copy."""
+    """Add the whole attachments that the folder lacks."""
     target.mkdir(exist_ok=True)
     for source in find_sources(stored_digests(settings().files_folder) - stored_digests(target), backups=()):
         add_attachment(source.path, target)

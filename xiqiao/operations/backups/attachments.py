@@ -101,9 +101,9 @@ def find_sources(digests: Iterable[str], backups: Sequence[Backup]) -> list[Atta
     root = settings().backups
     live = settings().files_folder
     earlier = [backup.files for backup in backups]
-    linkable = [live] if is_linkable(live, root) else []
-    if has_links(root):
-        linkable += earlier
+    linkable = list(earlier) if has_links(root) else []
+    if is_linkable(live, root):  # last, since `separate_attachments` must copy each live file that is linked
+        linkable.append(live)
     others = [files for files in (live, *earlier) if files not in linkable]
     paths = (first_whole(digest, [*linkable, *others]) for digest in digests)
     return [AttachmentSource(path, path.parent.parent in linkable) for path in paths if path]

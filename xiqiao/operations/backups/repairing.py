@@ -6,13 +6,13 @@ from datetime import datetime
 from sqlalchemy import delete, select
 
 from xiqiao.core.db import db, has_row, reading_aside
-from xiqiao.files.disk import is_intact, path_of
+from xiqiao.files.disk import is_intact, path_of, put_copy
 from xiqiao.files.models import File
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.operations.backups.attachments import attached_digests, first_whole
 from xiqiao.operations.backups.models import DamagedAttachment
 from xiqiao.operations.backups.readings import is_found_intact
-from xiqiao.operations.backups.restore import attachment_folders, restore_files
+from xiqiao.operations.backups.restore import attachment_folders
 from xiqiao.operations.settings import REPAIRED_SHOWN
 
 
@@ -25,7 +25,7 @@ def repair_attachments(at: datetime) -> set[str]:
     copies = {digest: first_whole(digest, folders) for digest in damaged}
     for digest, copy in copies.items():
         if copy:
-            restore_files([copy])
+            put_copy(copy)
             if digest in attachments:  # a thumbnail is not worth a line
                 db.session.merge(DamagedAttachment(digest=digest, is_mended=True, found_at=at))
                 db.session.commit()

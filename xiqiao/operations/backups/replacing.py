@@ -2,13 +2,14 @@
 
 import secrets
 import shutil
+from collections.abc import Callable
 from pathlib import Path
 
-from sqlalchemy import Engine, text
+from sqlalchemy import Connection, Engine, text
 from sqlalchemy.exc import DatabaseError
 
 from xiqiao.files.disk import gone_afterwards, link_or_copy, sync_file, sync_folder
-from xiqiao.operations.backups.databases import SQLITE_COPY, administration_engine, database_url
+from xiqiao.operations.backups.databases import SQLITE_COPY, administration_engine, database_url, open_sqlite
 from xiqiao.operations.errors import BackupError
 from xiqiao.operations.settings import settings
 
@@ -16,19 +17,26 @@ from xiqiao.operations.settings import settings
 RESTORING = ".restoring"
 
 
-def replace_database(backup_folder: Path, copy: Engine) -> str | None:
-    """Replace the database in one step. Return the path or name of the former one, if there was one.
+def replace_database(backup_folder: Path, copy: Engine, prepare: Callable[[Connection], None]) -> str | None:
+    """Let `prepare` change the new database, and swap it in. Return the path or name of the former one, if any.
 
     On SQLite the file in `backup_folder` is copied. On PostgreSQL the scratch database `copy` (from `restored_copy`)
-    is renamed instead, which saves a second restore.
+    is renamed instead, which saves a second restore. Either swap is one step, so a kill leaves no half-prepared data.
     """
-    return replace_sqlite(backup_folder) if settings().is_sqlite else replace_postgresql(str(copy.url.database))
+    if settings().is_sqlite:
+        return replace_sqlite(backup_folder, prepare)
+    with copy.begin() as connection:
+        prepare(connection)
+    return replace_postgresql(str(copy.url.database))
 
 
-def replace_sqlite(backup_folder: Path) -> str | None:
+def replace_sqlite(backup_folder: Path, prepare: Callable[[Connection], None]) -> str | None:
     database = settings().sqlite_path
     with gone_afterwards(database.with_name(database.name + RESTORING)) as new_database:
         shutil.copyfile(backup_folder / SQLITE_COPY, new_database)
+        with open_sqlite(new_database).begin() as connection:
+            connection.exec_driver_sql("PRAGMA journal_mode=MEMORY")  # a journal file would outlive a kill
+            prepare(connection)
         sync_file(new_database)
         former_path = set_aside(database)
         new_database.replace(database)

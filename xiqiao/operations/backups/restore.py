@@ -1,17 +1,18 @@
 """Restore a backup: into a scratch database as a drill, or in place of the present data."""
 
-import shutil
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from flask import current_app
 from sqlalchemy import Connection, Engine
+from sqlalchemy.exc import SQLAlchemyError
 
-from xiqiao.audit.record import audit_log
+from xiqiao.audit.record import audit_log, record_elsewhere
+from xiqiao.core.clock import local, now
 from xiqiao.core.db import db
-from xiqiao.files.disk import PART, gone_afterwards, path_of, sync_file, sync_folder
-from xiqiao.operations.backups.actions import backup_folders, delete_leftovers
+from xiqiao.files.disk import put_copy
+from xiqiao.operations.backups.actions import backup_folders, delete_leftovers, list_backups
 from xiqiao.operations.backups.attachments import (
     first_whole,
     is_whole,
@@ -22,13 +23,19 @@ from xiqiao.operations.backups.attachments import (
 )
 from xiqiao.operations.backups.checks import checked_database
 from xiqiao.operations.backups.copy_lock import copying
-from xiqiao.operations.backups.databases import SQLITE_COPY, refuse_if_in_use
+from xiqiao.operations.backups.databases import SQLITE_COPY, live_connection, refuse_if_in_use
 from xiqiao.operations.backups.folder import is_on_our_disk
+from xiqiao.operations.backups.later_access import AccessState, carry_over, read_access
 from xiqiao.operations.backups.manifest import Backup
 from xiqiao.operations.backups.replacing import replace_database
 from xiqiao.operations.errors import ERRORS, BackupError, as_backup_error, refuse_without_room
 from xiqiao.operations.schema import is_older, revision_error, why_not_served
 from xiqiao.operations.settings import settings
+
+#: Ids that a restore skips at least, if it cannot know which were given after the backup.
+LEAST_SKIPPED_IDS = 10_000
+#: Errors of a database that is missing, empty or damaged.
+_UNREADABLE = (BackupError, SQLAlchemyError, ValueError, *ERRORS)
 
 
 class DamagedAttachments(BackupError):
@@ -62,22 +69,14 @@ def drill(backup: Backup, *, only_listed: bool = False) -> dict[str, int]:
 
 
 def record_drill(backup: Backup) -> None:
-    """Log a drill that has passed, and commit."""
-    _record_outcome(lambda: audit_log("backup.drilled", by=None, name=backup.name))
-
-
-def _record_outcome(write_entry: Callable[[], None], *, even_if_older: bool = False) -> None:
-    """Write a log entry and commit, if the database can take it. The act itself has succeeded in any case.
-
-    A database that awaits its upgrade gets the entry only with `even_if_older`. The log's columns have never changed.
-    """
+    """Log a drill that has passed and commit, if the database can take the entry."""
     try:
-        if even_if_older or why_not_served() is None:
-            write_entry()
+        if why_not_served() is None:
+            audit_log("backup.drilled", by=None, name=backup.name)
             db.session.commit()
     except ERRORS:
         db.session.rollback()
-        current_app.logger.exception("the restore is not in the log")
+        current_app.logger.exception("the drill is not in the log")
 
 
 @contextmanager
@@ -91,7 +90,7 @@ def restore(backup: Backup, report: Callable[[str], None] = lambda sentence: Non
     """Check the backup, and replace the present data with it. Return where the former database is kept, if any.
 
     Attachments that were added after the backup stay on the disk, and `xiqiao doctor` reports them as unregistered.
-    Afterwards `report` gets the sentences about damaged attachments. Raises BackupError.
+    Afterwards `report` gets the sentences about damaged attachments and about access. Raises BackupError.
     """
     revision = backup.manifest["revision"]
     if (why_not := revision_error(revision)) and not is_older(revision):  # an older one can be upgraded afterwards
@@ -100,18 +99,45 @@ def restore(backup: Backup, report: Callable[[str], None] = lambda sentence: Non
     with as_backup_error("恢复"), checked_copy(backup) as copy:
         with copy.connect() as connection:
             files, sentences = _files_to_restore(backup, connection)
+            earlier = read_access(connection)
+        later, unknown_text = _later_access(backup, earlier)
+        # Counting the seconds also skips the ids that were given after another such restore.
+        skipped_ids = LEAST_SKIPPED_IDS + int(abs(now() - backup.made_at).total_seconds()) if unknown_text else 0
+
+        def prepare(connection: Connection) -> None:
+            sentences.extend(carry_over(connection, earlier, later, skipped_ids=skipped_ids))
+            record_elsewhere("backup.restored", connection, name=backup.name)  # for the dashboards and the doctor
+
         # PostgreSQL keeps its data elsewhere, so only a SQLite file needs room here.
         database_files = [backup.folder / SQLITE_COPY] if settings().is_sqlite else []
         octets = sum(path.stat().st_size for path in (*database_files, *files))
         advice = "这份备份就在数据盘上：也可以把它移到备份盘，在 config.toml 里写好 backup_folder，再恢复。"
         refuse_without_room(settings().instance, octets, "恢复", advice if is_on_our_disk(backup.folder) else "")
-        restore_files(files)  # before the rows that need them
-        former_database = replace_database(backup.folder, copy)
-    # The dashboards learn of the restore from this entry.
-    _record_outcome(lambda: audit_log("backup.restored", by=None, name=backup.name), even_if_older=True)
-    for sentence in sentences:
+        for path in files:  # before the rows that need them
+            put_copy(path)
+        db.engine.dispose()  # PostgreSQL renames no database that is open
+        former_database = replace_database(backup.folder, copy, prepare)
+    for sentence in filter(None, [*sentences, unknown_text]):
         report(sentence)
     return former_database
+
+
+def _later_access(backup: Backup, earlier: AccessState) -> tuple[AccessState, str]:
+    """Return the latest access that can be read, and a sentence about what is unknown unless it is the present one."""
+    if not settings().is_sqlite or settings().sqlite_path.exists():  # opening it would create it
+        with suppress(*_UNREADABLE), live_connection() as connection:
+            if (present := read_access(connection)).follows(earlier):
+                return present, ""
+    latest = earlier
+    for newer in (other for other in list_backups() if other.made_at > backup.made_at):
+        with suppress(*_UNREADABLE), checked_database(newer) as copy, copy.connect() as connection:
+            if (state := read_access(connection)).follows(earlier):
+                latest = state
+                break
+    return latest, (
+        f"注意：读不到 {local(latest.last_entry['at']):%Y-%m-%d %H:%M} 以后的数据。那以后改过的密码和动态口令，"
+        "停用的账号，终止的授权，作废的个人卡、日历订阅、激活条和评委条都无从知道，原来的又能用，请再办一次。"
+    )
 
 
 def attachment_folders() -> list[Path]:
@@ -134,15 +160,3 @@ def _files_to_restore(backup: Backup, connection: Connection) -> tuple[list[Path
         records = records_text(connection, lost)
         sentences.append(f"有 {len(lost)} 个附件已丢失，别的备份里也没有完好的：{records}。请告诉党建办。")
     return [path for path in copies.values() if path], sentences
-
-
-def restore_files(paths: list[Path]) -> None:
-    """Copy attachments back. Each replaces its target by a rename, since backups hard-link the old file."""
-    for path in paths:
-        target = path_of(path.name)
-        target.parent.mkdir(parents=True, exist_ok=True)
-        with gone_afterwards(target.with_name(f"{PART}{target.name}")) as part:
-            shutil.copyfile(path, part)
-            sync_file(part)
-            part.replace(target)
-        sync_folder(target.parent)

@@ -1,0 +1,211 @@
+"""A restore revives no access, locks nobody out, and gives no printed id to another row."""
+
+import os
+import signal
+from datetime import timedelta
+
+import pytest
+from flask_migrate import downgrade
+from sqlalchemy import select, text
+from sqlalchemy.engine import make_url
+
+from tests.accounts.access import disable, end_role, grant_of
+from tests.appraisal.rounds.helpers import scoring
+from tests.organisation.helpers import end
+from tests.support import engines
+from tests.support.cast import account, member, one, unit
+from tests.support.days import ago, stop_clock
+from tests.support.forked import forked
+from xiqiao.accounts.admin.actions import issue_slip, reset_second_factor
+from xiqiao.accounts.cards.actions import card_of, issue_card
+from xiqiao.accounts.grants.actions import give_grant
+from xiqiao.accounts.grants.essential_roles import vacancies
+from xiqiao.accounts.grants.queries import grants_of
+from xiqiao.accounts.models import ActivationSlip
+from xiqiao.accounts.sign_in.authentication import set_password
+from xiqiao.accounts.sign_in.passwords import is_right_password
+from xiqiao.appraisal.panel import slips
+from xiqiao.appraisal.panel.models import JudgeSlip
+from xiqiao.audit.queries import first_error
+from xiqiao.calendar.feeds.actions import feed_by_code, make_feed, revoke_feeds
+from xiqiao.calendar.feeds.models import FeedKind
+from xiqiao.core.clock import now
+from xiqiao.core.db import db
+from xiqiao.core.roles import Role
+from xiqiao.operations.backups import databases, replacing
+from xiqiao.operations.backups.actions import create_backup
+from xiqiao.operations.backups.restore import restore
+from xiqiao.operations.schema import MIGRATIONS, stored_revision
+from xiqiao.resources.models import Route
+
+pytestmark = pytest.mark.both_engines
+LATER = "雨后的桑基鱼塘有白鹭 4729"
+
+
+def restored(run, backup) -> str:
+    code, output = run("backup", "restore", backup.name, "--yes")
+    assert code == 0, output
+    return output
+
+
+def has_role(login: str) -> bool:
+    return bool(grants_of(account(login).id))
+
+
+def new_card(name: str) -> str:
+    return issue_card(member(name), by=account("feng"), at=now()).code
+
+
+def new_route_id(name: str) -> int:
+    route = Route(name=name, theme="", search_key=name)
+    db.session.add(route)
+    db.session.flush()
+    return route.id
+
+
+def lose_database(settings) -> None:
+    db.session.remove()
+    db.engine.dispose()
+    if settings.is_sqlite:
+        settings.sqlite_path.unlink()
+    else:
+        databases.drop_database(make_url(settings.database_url).database)
+
+
+def test_revoked_access_stays_revoked_and_the_rest_stays_valid(run, in_db, visitor):
+    browser = visitor("wen")
+    with in_db:
+        revoked_card, kept_card = new_card("何炳坤"), new_card("麦小苗")
+        feeds = [make_feed(FeedKind.TOWN, unit=None, theme=None, by=account(x), at=now()).code for x in ("gu", "wen")]
+        issue_slip(account("hebo"), by=None, at=now())
+        guest = slips.appoint_guest(scoring()[0], "外请", None, reason="增补", by=account("lin"), at=now())
+        slips.issue_slip(guest, by=account("lin"), at=now())
+        guest_id = guest.id
+    backup = in_db(create_backup)
+    with in_db:
+        set_password(account("feng"), LATER, act="account.password_changed", at=now())
+        account("liang").totp_secret = "A" * 32
+        disable("mai")
+        end_role("jie")
+        later_card = new_card("何炳坤")
+        revoke_feeds(account("gu"), by=None, at=now())
+        issue_slip(account("hebo"), by=None, at=now())
+        slip = one(JudgeSlip, judge_id=guest_id)
+        slip.void_at, slip.void_reason = now(), "丢了"
+    for _ in range(2):
+        output = restored(run, backup)
+        for words in ("动态口令：", "feng", "liang", "账号：mai", "授权：jie（", "个人卡：1 个", "--void-password"):
+            assert words in output
+        assert "例外" not in output
+        assert "读不到" not in output
+        with in_db:
+            assert is_right_password(account("feng").password_hash, LATER)
+            assert (account("liang").totp_secret, account("mai").is_active) == ("A" * 32, False)
+            assert (has_role("jie"), has_role("wen")) == (False, True)
+            assert [bool(feed_by_code(code)) for code in feeds] == [False, True]
+            assert one(ActivationSlip, account_id=account("hebo").id).is_void
+            assert one(JudgeSlip, judge_id=guest_id).void_reason == "丢了"
+            new_card("冯月好")
+            assert [bool(card_of(code)) for code in (revoked_card, kept_card, later_card)] == [False, True, False]
+            assert first_error() is None
+    browser.open("/me", status=303)
+
+
+def test_roles_that_a_merger_ended_come_back_but_not_those_revoked_before(run, in_db):
+    with in_db:
+        terms = {"since": ago(9), "until": None, "reason": "任命", "by": None, "at": now()}
+        give_grant(account("jie"), Role.RECORDER, unit("东一"), **terms)
+    backup = in_db(create_backup)
+    in_db(lambda: end_role("feng"))
+    in_db(lambda: end(unit("东一"), unit("东二"), on=ago(1)))
+    restored(run, backup)
+    assert in_db(lambda: (has_role("feng"), len(grants_of(account("jie").id)))) == (False, 2)
+
+
+def test_last_holders_of_essential_roles_and_the_office_are_named_exceptions(run, in_db):
+    backup = in_db(create_backup)
+    with in_db:
+        set_password(account("aan"), LATER, act="account.password_changed", at=now())
+        grant_of("aan").end("调离", by=None, at=now())
+        reset_second_factor(account("axi"), by=None, at=now())
+        grant_of("lin").end("调离", by=None, at=now())
+        grant_of("zhou").end("调离", by=None, at=now())
+        disable("lin")
+    exceptions = "".join(line for line in restored(run, backup).splitlines() if line.startswith("例外"))
+    assert [login in exceptions for login in ("aan", "axi", "zhou", "lin")] == [True, True, True, False]
+    with in_db:
+        assert (vacancies(), has_role("zhou"), has_role("lin")) == ([], True, False)
+        assert is_right_password(account("aan").password_hash, LATER)
+
+
+def test_lost_database_is_stood_in_for_by_the_newest_backup(run, app, in_db, settings):
+    backup = in_db(create_backup)
+    in_db(lambda: disable("mai"))
+    in_db(create_backup)
+    with app.app_context():
+        lose_database(settings)
+    output = restored(run, backup)
+    assert ("停用的账号：mai" in output, "以后的数据" in output) == (True, True)
+    assert not in_db(lambda: account("mai").is_active)
+
+
+def test_ids_of_printed_codes_are_not_given_again(run, app, in_db, settings, monkeypatch):
+    backup = in_db(create_backup)
+    ids = [in_db(lambda: new_route_id("甲"))]
+    restored(run, backup)
+    ids.append(in_db(lambda: new_route_id("乙")))
+    for hours in (1, 2):
+        stop_clock(monkeypatch, backup.made_at + timedelta(hours=hours))
+        with app.app_context():
+            lose_database(settings)
+        restored(run, backup)
+        ids.append(in_db(lambda: new_route_id("丙")))
+    assert (len(set(ids)), ids[1]) == (4, ids[0] + 1)
+
+
+def test_rollback_restores_the_older_schema_without_the_revoked_access(run, app, in_db):
+    with app.app_context():
+        downgrade(directory=str(MIGRATIONS), revision="0126")
+        backup = create_backup()
+    assert run("upgrade")[0] == 0
+    in_db(lambda: disable("mai"))
+    in_db(lambda: end_role("jie"))
+    route_id = in_db(lambda: new_route_id("甲"))
+    assert "现在换回旧程序" in restored(run, backup)
+    with app.app_context():
+        assert stored_revision() == "0126"
+        assert db.session.scalars(text("SELECT login FROM account WHERE disabled_at IS NOT NULL")).all() == ["mai"]
+    assert run("upgrade")[0] == 0
+    assert not in_db(lambda: has_role("jie"))
+    assert in_db(lambda: new_route_id("乙")) > route_id
+    assert "首尾相接" in run("doctor")[1]
+
+
+@pytest.mark.parametrize("is_swapped", [False, True])
+def test_killed_restore_loses_nothing_and_can_be_repeated(run, app, in_db, settings, engine, is_swapped):
+    backup = in_db(create_backup)
+    in_db(lambda: disable("mai"))
+    in_db(lambda: new_route_id("甲"))
+    step = "replace_postgresql" if engine == "postgresql" else "sync_folder" if is_swapped else "set_aside"
+    real_step = getattr(replacing, step)
+
+    def die(*arguments):
+        if is_swapped or engine == "sqlite":
+            real_step(*arguments)
+        os.kill(os.getpid(), signal.SIGKILL)
+
+    def restore_and_die():
+        setattr(replacing, step, die)
+        with engines.test_app(settings).app_context():
+            restore(backup)
+
+    with app.app_context():
+        process = forked(restore_and_die)
+    process.join()
+    assert process.exitcode == -signal.SIGKILL
+    assert in_db(lambda: db.session.scalars(select(Route.name).filter_by(name="甲")).all()) == (
+        [] if is_swapped else ["甲"]
+    )
+    assert not in_db(lambda: account("mai").is_active)
+    assert "首尾相接" in run("doctor")[1]
+    assert "停用的账号：mai" in restored(run, backup)
