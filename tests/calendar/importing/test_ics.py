@@ -7,7 +7,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.calendar.feeds.helpers import EVENTS, SEEDED, feed
+from tests.imports.staged import uploaded
 from tests.support.helpers import cases
+from xiqiao.calendar.feeds.ical import _one_line
 from xiqiao.calendar.importing.ics import is_calendar, read_calendar
 from xiqiao.calendar.importing.times import times_of
 from xiqiao.core.exceptions import RuleBroken
@@ -33,11 +35,30 @@ def test_calendar_with_format_errors_is_still_read():
             assert rows[3].values["title"] == "每月固定党日", path.stem
 
 
-def test_ics_texts_are_truncated_and_multiple_contacts_joined():
-    lines = ["CONTACT:冯月好", "CONTACT:何炳坤", f"LOCATION:{'远' * 201}", "DESCRIPTION: 带笔", "STATUS:canceled"]
+def test_ics_texts_are_read_like_cells():
+    lines = ["CONTACT:冯月好", "CONTACT:何炳坤", r"LOCATION:礼堂\n江滨路1号", "STATUS: canceled", "CLASS:PUBLIC"]
+    lines.append(r"DESCRIPTION: 带笔\n欧莲110101199003070011")
     (_, row), _ = read_calendar(calendar(LESSON, LESSON + lines).decode().encode("gb18030"))
-    values = [row.values[key] for key in ("contact", "content", "state", "theme")]
-    assert (row.number, len(row.values["place"]), values) == (2, 200, ["冯月好、何炳坤", "带笔", "cancelled", None])
+    values = [row.values[key] for key in ("contact", "place", "content", "state", "theme")]
+    assert values == ["冯月好、何炳坤", "礼堂 江滨路1号", "带笔\n欧莲", "cancelled", None]
+    assert (row.number, row.findings) == (2, [])
+
+
+def test_preview_warns_of_long_texts_and_of_html(visitor):
+    events = ([*LESSON[1:], f"UID:{len(text)}", f"DESCRIPTION:{text}"] for text in ("长" * 2001, "<p>学习</p>"))
+    office = visitor("lin")
+    page = office.open(uploaded(office, calendar(*events), "events", name="计划.ics"))
+    assert ("最多 2000 个字" in page, "网页代码" in page, "都读好了" in page) == (True, True, False)
+
+
+def test_private_event_is_refused_without_its_texts():
+    (row,), _ = read_calendar(calendar([*LESSON, "CLASS:CONFIDENTIAL", "DESCRIPTION:核实举报"]))
+    assert (row.is_sound, row.values) == (False, {})
+    assert row.findings[0].sentence.startswith("2026年11月25日的这一项是私人日程")
+
+
+def test_backslash_is_no_line_break_in_a_feed():
+    assert _one_line(r"D:\Notice\new").to_ical().decode() == r"D:＼Notice\\new"
 
 
 def test_ics_parser_reads_our_own_calendar_feed_correctly():
@@ -57,6 +78,8 @@ ERRORS = """
 读不懂 | SUMMARY:x | DTSTART:20261325T150000
 结束日期早于 | SUMMARY:x | DTSTART:20270105T140000 | DTEND:20270104T150000
 结束日期早于 | SUMMARY:x | DTSTART:20270105 | DTEND:20270104
+QUOTED-PRINTABLE 编码 | SUMMARY;ENCODING=QUOTED-PRINTABLE:=E5=85=9A | DTSTART:20261125
+私人日程 | CLASS:private | DTSTART:20261125
 排成系列活动 | RRULE:FREQ=WEEKLY;COUNT=4
 排成系列活动 | RDATE:20261202T070000Z
 排成系列活动 | RECURRENCE-ID:20261202T070000Z
@@ -118,7 +141,7 @@ def test_all_events_of_an_ics_file_are_read_as_cancelled_if_its_method_is_cancel
         (b"<!DOCTYPE html><html></html>", "不是日历文件"),
         (b"BEGIN:VCALENDAR\x00", "没有活动"),
         (b"BEGIN:VCALENDAR\r\n" + b"x" * 2 * 1024 * 1024, "超过 2 MB"),
-        (calendar(*[["UID:a"]] * 5001), "超过 5000 个"),
+        (calendar(*[["UID:a"]] * 2001), "超过 2000 个"),
     ],
     ids=["broken characters", "page", "empty", "large", "many"],
 )
@@ -127,8 +150,8 @@ def test_invalid_calendar_file_is_refused_with_advice(content, sentence):
         read_calendar(content)
 
 
-def test_ics_file_of_2_mb_with_5000_events_is_accepted():
-    assert len(read_calendar(calendar(*[[]] * 5000).ljust(2 * 1024 * 1024))[0]) == 5000
+def test_ics_file_of_2_mb_with_2000_events_is_accepted():
+    assert len(read_calendar(calendar(*[[]] * 2000).ljust(2 * 1024 * 1024))[0]) == 2000
 
 
 @given(st.binary(max_size=400), st.integers(0, 2000), st.integers(0, 60))

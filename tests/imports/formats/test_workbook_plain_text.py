@@ -75,6 +75,17 @@ def test_csv_separator_detection_ignores_titles_and_quoted_text():
     assert rows(b"a,b;c;d") == [(1, ["a,b", "c", "d"])]
 
 
+def test_csv_separator_is_that_of_most_lines():
+    for text, last_row in (
+        ("计划,草稿\n标题\t日期\n走访\t5月", ["走访", "5月"]),
+        ("标题，日期\n走访，5月", ["走访", "5月"]),
+        ("计划\n标题|日期\n走访|5月", ["走访", "5月"]),
+        ("计划，草稿\n单位，东一\n标题,日期\n走访，慰问,5月", ["走访，慰问", "5月"]),
+        ("标题\n党课\n走访，慰问", ["走访，慰问"]),
+    ):
+        assert rows(text.encode())[-1][1] == last_row, text
+
+
 @given(st.binary(max_size=400))
 def test_arbitrary_bytes_never_crash_the_csv_reader(content):
     with suppress(RuleBroken):

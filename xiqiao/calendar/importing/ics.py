@@ -1,7 +1,8 @@
 """Reader of plans from other calendar programs (.ics). Each event becomes a row of the import.
 
 Events are parsed one by one, so that a broken event fails only its own row. Times without a zone are read as Beijing
-time. Recurring events are refused; people plan those as a series.
+time. Texts are read like the cells of a table. Private events are refused, and so are recurring ones, which people
+plan as a series.
 """
 
 import re
@@ -12,19 +13,20 @@ from typing import Any
 from icalendar import Event
 
 from xiqiao.calendar.feeds.ical import CANCELLED_MARK
+from xiqiao.calendar.importing.importer import EventsImporter
 from xiqiao.calendar.importing.times import times_of
 from xiqiao.core.clock import SHANGHAI
 from xiqiao.core.dates import ONE_DAY
-from xiqiao.core.display.formatting import shortened
+from xiqiao.core.display.formatting import day, shortened
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.fields import clean_text
-from xiqiao.imports.cells.readers import Value
+from xiqiao.imports.cells.readers import LeftOut, Value
 from xiqiao.imports.formats.decoding import decoded
+from xiqiao.imports.headers.private_data import without_id_number
 from xiqiao.imports.importers import OtherFile
-from xiqiao.imports.tables.rows import FindingLevel, Row, RowFinding
+from xiqiao.imports.tables.rows import ERROR, WARNING, Row, RowFinding
+from xiqiao.imports.tables.texts import CELL_NOT_READ
 
 MOST_BYTES = 2 * 1024 * 1024
-MOST_ROWS = 5_000
 CALENDAR_BEGIN = re.compile(rb"(?:\xef\xbb\xbf)?\s*BEGIN:VCALENDAR", re.IGNORECASE)
 #: Line break within a property. Some programs put it inside a character, so lines are joined before they are decoded.
 FOLD = re.compile(rb"(?:\r\n|\r|\n)[ \t]")
@@ -36,13 +38,15 @@ ZONE_NAME = re.compile(r"^TZID(?:;[^:\n]*)?:(.*)", re.IGNORECASE | re.MULTILINE)
 ZONE_OFFSET = re.compile(r"^TZOFFSETTO:([+-]\d{4})", re.IGNORECASE | re.MULTILINE)
 #: Outlook cancels all events of a file with this header.
 CANCEL_METHOD = re.compile(r"^METHOD:CANCEL\s*$", re.IGNORECASE | re.MULTILINE)
-#: Column key and maximum length for each property.
+#: Property that fills each column of text.
 TEXT_PROPERTIES = {
-    "SUMMARY": ("title", 120),
-    "LOCATION": ("place", 200),
-    "CONTACT": ("contact", 100),
-    "DESCRIPTION": ("content", 2000),
+    "title": "SUMMARY",
+    "place": "LOCATION",
+    "theme": "CATEGORIES",
+    "contact": "CONTACT",
+    "content": "DESCRIPTION",
 }
+HTML_TAG = re.compile(r"</[a-z]+>|<br ?/?>", re.IGNORECASE)
 SHEET = "日历"
 
 
@@ -69,10 +73,10 @@ def read_calendar(content: bytes) -> tuple[list[Row], list[RowFinding]]:
     head, *events = EVENT_BEGIN.split(text)
     if not events:
         raise RuleBroken("日历文件里没有活动。")
-    if len(events) > MOST_ROWS:
-        raise RuleBroken(f"活动超过 {MOST_ROWS} 个，请只导出要用的时段。")
+    if len(events) > EventsImporter.most_rows:
+        raise RuleBroken(f"活动超过 {EventsImporter.most_rows} 个，请只导出要用的时段。")
     offsets = _zone_offsets(text)
-    rows = [Row(SHEET, number, *_read_event(event, offsets)) for number, event in enumerate(events, 1)]
+    rows = [_read_event(number, event, offsets) for number, event in enumerate(events, 1)]
     if CANCEL_METHOD.search(head):
         for row in rows:
             row.values["state"] = "cancelled"
@@ -106,42 +110,63 @@ def _in_own_zone(event: Any, name: str, moment: Any, offsets: Mapping[str, set[s
     return moment.replace(tzinfo=datetime.strptime(min(zone_offsets), "%z").tzinfo)
 
 
-def _read_event(text: str, offsets: Mapping[str, set[str]]) -> tuple[dict[str, Value], list[RowFinding]]:
-    """Parse the text of one VEVENT into values by column key, and a list that holds an error if it cannot be imported.
-
-    Recurring events, broken ones and impossible times give such an error; nothing is raised.
-    """
-    values: dict[str, Value] = {}
+def _read_event(number: int, text: str, offsets: Mapping[str, set[str]]) -> Row:
+    """Parse the text of one VEVENT into a row. One that cannot be imported gets an error; nothing is raised."""
+    row = Row(SHEET, number, {})
     try:
         # Untyped, as each property may have a value of any of the library's classes.
         event: Any = Event.from_ical(f"BEGIN:VEVENT\r\n{EVENT_END.split(text)[0].strip()}\r\nEND:VEVENT\r\n")
-        for name, (key, longest) in TEXT_PROPERTIES.items():
-            value = event.get(name, "")
-            joined = "、".join(value) if isinstance(value, list) else value  # CONTACT may occur several times
-            values[key] = shortened(str(clean_text(joined)), longest) or None
-        values["theme"] = shortened("、".join(map(str, event.categories)), 100) or None
-        values["uid"] = str(event.get("UID", "")) or None
-        if str(event.get("STATUS", "")).upper() in ("CANCELLED", "CANCELED"):
-            values |= {"state": "cancelled", "title": str(values["title"] or "").removeprefix(CANCELLED_MARK)}
+        if _keyword(event, "CLASS") not in ("", "PUBLIC"):  # before its texts are read, since a preview is stored
+            raise RuleBroken(f"{day(event.start)}的这一项是私人日程，不导入。可以公开的，请在原日历里改成公开再导出。")
+        _read_texts(event, row)
+        row.values["uid"] = str(event.get("UID", "")) or None
+        if _keyword(event, "STATUS") in ("CANCELLED", "CANCELED"):
+            row.values |= {"state": "cancelled", "title": row.text("title").removeprefix(CANCELLED_MARK)}
         if event.keys() & {"RRULE", "RDATE", "RECURRENCE-ID"}:
-            return values, [_error("重复的活动请在这里排成系列活动，或者在原日历里改为逐个活动。")]
+            raise RuleBroken("重复的活动请在这里排成系列活动，或者在原日历里改为逐个活动。")
         start = _in_own_zone(event, "DTSTART", event.start, offsets)
         end = _in_own_zone(event, "DTEND" if "DTEND" in event else "DTSTART", event.end, offsets)
-        values |= _times(start, end)
+        row.values |= _times(start, end)
     except RuleBroken as error:
-        return values, [_error(error.sentence)]
+        return _refused(row, error.sentence)
     except (ValueError, TypeError, OverflowError, IndexError, AttributeError, OSError):
         # Broken input raises errors of many kinds: OSError for a TZID that names a folder of zones, such as Asia.
-        return values, [_error("这个活动读不懂，请在原日历里核对。")]
+        return _refused(row, "这个活动读不懂，请在原日历里核对。")
     try:
-        times_of(values)  # only to report an impossible time here; the importer reads it again
+        times_of(row.values)  # only to report an impossible time here; the importer reads it again
     except ValueError as error:
-        return values, [_error(str(error))]
-    return values, []
+        return _refused(row, str(error))
+    return row
 
 
-def _error(sentence: str) -> RowFinding:
-    return RowFinding(FindingLevel.ERROR, SHEET, sentence=sentence)
+def _keyword(event: Any, name: str) -> str:
+    return str(event.get(name, "")).strip().upper()
+
+
+def _read_texts(event: Any, row: Row) -> None:
+    """Read the event's texts into the row with the readers of their columns. Raises RuleBroken for an encoded one."""
+    for column in EventsImporter.columns:
+        if (name := TEXT_PROPERTIES.get(column.key)) is None:
+            continue
+        value = event.get(name, [])
+        parts = value if isinstance(value, list) else [value]  # CONTACT may occur several times
+        for encoding in {part.params.get("ENCODING", "8BIT").upper() for part in parts} - {"7BIT", "8BIT"}:
+            raise RuleBroken(f"文字用了 {shortened(encoding, 20)} 编码，读不出来。请换一个日历程序导出，或者改用表格。")
+        text = without_id_number("、".join(map(str, event.categories if name == "CATEGORIES" else parts)))
+        warning = RowFinding(WARNING, SHEET, label=column.label)
+        try:
+            row.values[column.key] = column.read(text)
+        except LeftOut as error:
+            row.findings.append(warning._replace(sentence=f"{CELL_NOT_READ}{error}"))
+        except ValueError as error:
+            raise RuleBroken(f"{column.label}：{error}") from error
+        if HTML_TAG.search(row.text(column.key)):
+            row.findings.append(warning._replace(sentence="文字里夹着网页代码，请在发布以前打开草稿删去。"))
+
+
+def _refused(row: Row, sentence: str) -> Row:
+    row.findings.append(RowFinding(ERROR, SHEET, sentence=sentence))
+    return row
 
 
 def _times(start: date, end: Any) -> dict[str, Value]:

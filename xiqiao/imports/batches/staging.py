@@ -84,6 +84,8 @@ def _read_list(batch: Batch) -> Tables:
         tables = Tables(rows, findings=sheet_findings(batch), titles=batch.answers_about("titles"))
     else:
         tables = read_sheets(batch, importer, _load_sheets(batch, importer))
+        if 0 < importer.most_rows < len(tables.rows):
+            raise RuleBroken(f"一次最多导入 {importer.most_rows} 项，这张表有 {len(tables.rows)} 项，请分成几份再传。")
     apply_answers(batch, importer, tables)
     return tables
 

@@ -14,6 +14,8 @@ from xiqiao.imports.settings import LARGEST_TEXT, LARGEST_TEXT_MEGABYTES
 
 #: Separators of .csv files. Excel and WPS choose one by the settings of the machine.
 SEPARATORS = (",", "\t", ";")
+#: Separators that people type by hand. They occur in texts too.
+TYPED_SEPARATORS = ("，", "|")
 QUOTED = re.compile(r'"[^"]*"')
 #: Byte order marks of UTF-16.
 UTF16 = (b"\xff\xfe", b"\xfe\xff")
@@ -62,12 +64,16 @@ def text_sheet(content: bytes, name: str) -> RawSheet:
 
 
 def _separator(text: str) -> str:
-    """Return the most frequent separator in the first row that has any; a comma if no row has one.
+    """Return the separator that most of the first lines contain, or of several such, the most frequent one.
 
-    Later rows are ignored, because their texts contain commas, and some programs put a tab into each cell.
+    A typed separator counts only if most lines have it, and lack the usual one.
     """
     top = QUOTED.sub("", text[:4000])
-    for line in top.splitlines():
-        if any(separator in line for separator in SEPARATORS):
-            return max(SEPARATORS, key=line.count)
-    return SEPARATORS[0]
+    lines = [line for line in top.splitlines() if line.strip()]
+
+    def usage(separator: str) -> tuple[int, int]:
+        return sum(separator in line for line in lines), top.count(separator)
+
+    usual = max(SEPARATORS, key=usage)
+    typed = max(TYPED_SEPARATORS, key=usage)
+    return typed if usage(usual)[0] < len(lines) / 2 < usage(typed)[0] else usual

@@ -44,7 +44,7 @@ def without_private_data(sheet: RawSheet, headers: HeaderMatcher) -> RawSheet:
         if has_cards:
             return cell if plain_header(shown_text(cell)) in headers.by_header else None
         # Keep only a word like 住址: the user may make this row the header.
-        return forbidden_word(shown_text(cell)) if is_private else _without_id_number(cell)
+        return forbidden_word(shown_text(cell)) if is_private else without_id_number(cell)
 
     rows = []
     for number, is_hidden, cells in sheet.rows:
@@ -94,7 +94,7 @@ def _private_indexes(sheet: RawSheet, header: Header | None, headers: HeaderMatc
     return indexes
 
 
-def _without_id_number(cell: Any) -> Any:
+def without_id_number(cell: Any) -> Any:
     if isinstance(cell, str) and len(cell) >= ID_DIGITS:
         phones_apart = TWO_PHONES.sub(r"\1、\2", cell)  # two phones that are run together look like an ID number
         text = ID_NUMBER.sub("", phones_apart)
