@@ -112,7 +112,7 @@ def _unanswered_requests(_account: Person, on: date) -> Select[Event]:
 def _with_unchosen_artworks(account: Person, on: date) -> Select[Event]:
     """Select events whose 作品征集 ended recently with works, none of which is chosen yet."""
     with_artworks = select(Artwork.event_id)
-    is_over = Event.artworks_until.between(on - ARTWORK_REMINDER_LENGTH, eve(on))
+    is_over = Event.last_day_for_artworks().between(on - ARTWORK_REMINDER_LENGTH, eve(on))
     is_unchosen = Event.id.in_(with_artworks.except_(with_artworks.where(Artwork.is_chosen)))
     return _own_events(account, on, is_unchosen, is_over, Event.state != EventState.CANCELLED)
 

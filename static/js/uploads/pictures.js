@@ -98,7 +98,6 @@
 
   /* For forms that send photographs together with text: replace the chosen files with smaller ones inside the input. */
   xiqiao.behaviour('smaller-photographs', function (input) {
-    var button = input.form.querySelector('button[type=submit]');
     var latest = 0;
     var isForDocuments = /application/.test(input.accept);
 
@@ -120,6 +119,7 @@
     input.addEventListener('change', function () {
       var files = Array.prototype.slice.call(input.files);
       var turn = ++latest;
+      var button = input.form.querySelector('button[type=submit]'); /* The field outlives a refused form. */
       button.disabled = true;
       Promise.all(files.map(taken)).then(function (made) {
         if (turn === latest) put(files, made);

@@ -4,7 +4,7 @@ import io
 
 import pytest
 
-from tests.calendar.helpers import drawn_up, invited, is_thumbnail, loaded, published
+from tests.calendar.helpers import drawn_up, invited, is_thumbnail, loaded, published, put_off
 from tests.files.samples import photograph
 from tests.support.actions import cancel_event, plan_event
 from tests.support.days import soon
@@ -15,6 +15,7 @@ from xiqiao.calendar.models import EventState
 from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import brief_day
 
 #: 第四季度党员大会和党课 of 东一: it stands for any event of a branch.
 EVENT, SEND = "/calendar/events/1", "/calendar/events/1/artworks/new"
@@ -248,3 +249,16 @@ def test_refused_form_names_the_file_that_was_not_stored(visitor, hebo):
     refusal = hebo.submit(old_page, path, status=409, upload=(io.BytesIO(photograph("blue")), "重写.jpg"))
     assert "文件没有存上，请重新选：重写.jpg" in refusal
     assert "请重新选" not in hebo.submit(old_page, path, status=409)
+
+
+def test_deadline_returns_with_its_event_even_after_an_edit(visitor):
+    event = published(day=soon(9), artworks_until=soon(8))
+    path = f"/calendar/events/{event.id}"
+    put_off(event, soon(5), "14:30", "16:00")
+    db.session.commit()
+    clerk = visitor("feng")
+    assert f"{brief_day(soon(5))}截稿" in clerk.open(path)
+    clerk.fill_in(f"{path}/edit", content="每人一首")
+    put_off(loaded(event.id), soon(9), "14:30", "16:00")
+    db.session.commit()
+    assert f"{brief_day(soon(8))}截稿" in clerk.open(path)
