@@ -44,6 +44,7 @@ PURPOSES = {
     "feed": "feed.in",
     "imported event": None,  # identifies a row of a list
     "judge-slip": "guest.rescan",
+    "listed record": None,  # 系统编号 of a downloaded row
     "matter_receipt": "receipt",
     "matter_station": "station",
     "paper-sheet": None,  # check digits against typing errors

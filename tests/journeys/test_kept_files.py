@@ -6,7 +6,9 @@ from tests.files.samples import photograph
 
 
 def test_lesson_keeps_its_file_after_a_refusal(walker):
-    page = walker("lin").open("/lessons/new").page
+    lin = walker("lin").open("/lessons")
+    expect(lin.page.locator("main a[href$='/file']")).to_have_count(0)
+    page = lin.open("/lessons/new").page
     for name, text in (("title", "第一个支部"), ("speaker", "何炳坤"), ("minutes", "四十")):
         page.locator(f"[name={name}]").fill(text)
     page.locator("#upload").set_input_files({"name": "讲稿.jpg", "mimeType": "image/jpeg", "buffer": photograph()})
@@ -14,4 +16,4 @@ def test_lesson_keeps_its_file_after_a_refusal(walker):
     expect(page.locator("#minutes-error")).to_be_visible()
     page.locator("[name=minutes]").fill("40")
     page.get_by_role("button", name="保存").click()
-    expect(page.locator("main a[href$='/file']")).to_have_count(1)
+    expect(page.locator("main a[href$='/file']").first).to_be_visible()

@@ -56,22 +56,20 @@ def _is_named_after(place: Place, unit: Unit) -> bool:
 
 
 def place_called(text: str, unit: Unit | None = None, chosen: Place | None = None) -> tuple[Place | None, str]:
-    """Split a text into the place that the unit means by it and the room that follows.
+    """Return `place_among` all venues."""
+    is_prefix = func.substr(literal(text), 1, func.length(Place.name)) == Place.name
+    return place_among(db.session.scalars(venues().where(is_prefix)).unique() if text else (), text, unit, chosen)
+
+
+def place_among(known: Iterable[Place], text: str, unit: Unit | None, chosen: Place | None) -> tuple[Place | None, str]:
+    """Split a text into the known place that the unit means by it and the room that follows.
 
     The longest name wins, and a place that is `chosen` already wins over its namesakes. Return (None, text) if the
     text begins with no such place, or goes on with words that are no room.
     """
-    for namesakes in _places_beginning(text):
-        if place := chosen if chosen in namesakes else place_meant(namesakes, unit):
-            room = text.removeprefix(place.name)
+    by_name = grouped_rows((place.name, place) for place in known if text.startswith(place.name))
+    for name in sorted(by_name, key=len, reverse=True):
+        if place := chosen if chosen in by_name[name] else place_meant(by_name[name], unit):
+            room = text.removeprefix(name)
             return (place, room.lstrip("，,、 ")) if not room or ROOM.fullmatch(room) else (None, text)
     return None, text
-
-
-def _places_beginning(text: str) -> Iterable[list[Place]]:
-    """Return the venues whose names begin the text, grouped by name, the longest name first."""
-    if not text:
-        return []
-    is_prefix = func.substr(literal(text), 1, func.length(Place.name)) == Place.name
-    longest_first = venues().where(is_prefix).order_by(None).order_by(func.length(Place.name).desc())
-    return grouped_rows((place.name, place) for place in db.session.scalars(longest_first).unique()).values()

@@ -12,6 +12,7 @@ from xiqiao.core.dates import PartialDate
 from xiqiao.documents.workbooks import WIDEST_COLUMN, Sheet, to_bytes, unique_sheet_name, write_sheet
 from xiqiao.imports.cells.columns import HIGHER_KEY
 from xiqiao.imports.importers import Importer
+from xiqiao.imports.record_codes import CODE, record_code
 from xiqiao.imports.tables.reader import HELP_SHEET, SKIPPED_SUFFIX
 
 #: Empty lines of a template that are printed.
@@ -37,7 +38,8 @@ def list_workbook(
     The `further_tables` follow on sheets that an import skips. The `page_footer` is printed, but is in no cell.
     """
     book = Workbook()
-    columns = [column for column in importer.columns if column.key != HIGHER_KEY]
+    records = list(records)
+    columns = [column for column in importer.columns if column.key != HIGHER_KEY and (records or column.key != CODE)]
     worksheet = book.active
     headers = [f"{column.label}{'*' if column.is_required else ''}" for column in columns]
     worksheet.title = unique_sheet_name(importer.title, ())
@@ -66,7 +68,9 @@ def list_workbook(
 
 
 def _value_of(record: Any, key: str) -> Any:
-    return record.get(key) if isinstance(record, Mapping) else getattr(record, key, None)
+    if isinstance(record, Mapping):
+        return record.get(key)
+    return record_code(record) if key == CODE else getattr(record, key, None)
 
 
 def _cell_value(value: Any) -> str | int:

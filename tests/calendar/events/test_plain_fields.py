@@ -65,6 +65,6 @@ def test_plain_fields_survive_a_save_a_new_place_a_changed_series_and_a_reimport
 
     event = published("西樵镇", title="义诊", **values)
     (line,) = (line for line in lines_of_plan(event.day.year, person("lin")) if line["title"] == "义诊")
-    workbook = list_workbook(importers()["events"], [line | {"title": "下乡义诊", "theme": ""}])
+    workbook = list_workbook(importers()["events"], [line | {"title": "下乡义诊", "theme": "", "record_code": ""}])
     confirmed(taken_in(workbook, "计划.xlsx", "events"))
     assert stored_values(one(Event, title="下乡义诊"), SHEET_KEYS) == {name: values[name] for name in SHEET_KEYS}

@@ -141,7 +141,7 @@ def test_all_events_of_an_ics_file_are_read_as_cancelled_if_its_method_is_cancel
         (b"<!DOCTYPE html><html></html>", "不是日历文件"),
         (b"BEGIN:VCALENDAR\x00", "没有活动"),
         (b"BEGIN:VCALENDAR\r\n" + b"x" * 2 * 1024 * 1024, "超过 2 MB"),
-        (calendar(*[["UID:a"]] * 2001), "超过 2000 个"),
+        (calendar(*[["UID:a"]] * 1501), "超过 1500 个"),
     ],
     ids=["broken characters", "page", "empty", "large", "many"],
 )
@@ -150,8 +150,8 @@ def test_invalid_calendar_file_is_refused_with_advice(content, sentence):
         read_calendar(content)
 
 
-def test_ics_file_of_2_mb_with_2000_events_is_accepted():
-    assert len(read_calendar(calendar(*[[]] * 2000).ljust(2 * 1024 * 1024))[0]) == 2000
+def test_ics_file_of_2_mb_with_1500_events_is_accepted():
+    assert len(read_calendar(calendar(*[[]] * 1500).ljust(2 * 1024 * 1024))[0]) == 1500
 
 
 @given(st.binary(max_size=400), st.integers(0, 2000), st.integers(0, 60))

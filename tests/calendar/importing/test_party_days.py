@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 from sqlalchemy import select, update
+from sqlalchemy.event import listen, remove
 
 from tests.calendar.helpers import events_of, put_off
 from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, doubts, plan_of_clerk, plan_of_office
@@ -106,3 +107,30 @@ def test_held_party_day_keeps_its_content_and_the_preview_says_so(repeat):
     batch = confirmed(plan_of_clerk(f"{HEAD}\n1月20日,迎新春\n2月,读书"))
     assert doubts(batch) == ["这次活动已经举行，这一行不导入。", ""]
     assert contents(series.id) == ["", "读书", ""]
+
+
+@pytest.mark.both_engines
+def test_statements_do_not_grow_with_the_rows_of_a_plan(repeat):
+    repeat(**FIRST_QUARTER | {"until": None})
+    statements = []
+
+    def count(*_):
+        statements.append(1)
+
+    def statements_for(days):
+        rows = (f"{year}-{month}-{day},学习{day},礼堂" for year in (YEAR, YEAR + 1) for month in (3, 9) for day in days)
+        statements.clear()
+        plan_of_clerk("主题党日计划\n日期,活动主题,地点\n" + "\n".join(rows))
+        return len(statements)
+
+    listen(db.engine, "before_cursor_execute", count)
+    try:
+        _, few, many = map(statements_for, ([20], [20, 21], range(10, 28)))  # the first fills the caches
+    finally:
+        remove(db.engine, "before_cursor_execute", count)
+    assert many == few
+
+
+def test_plan_with_too_many_rows_is_refused_whole():
+    batch = plan_of_office("标题,日期\n" + f"学习,{YEAR}-3-9\n" * 1501)
+    assert (batch.fault, actions(batch)) == ("一次最多导入 1500 项，这张表有 1501 项，请分成几份再传。", [])

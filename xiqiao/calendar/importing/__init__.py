@@ -5,7 +5,7 @@
 1. `days`, `times`, `cells`, `topics` and `audiences` parse the cells.
 2. `rows` turns each row into the values of a new event. A recurring row goes to `series_offers` instead, and `views`
    shows the series form for it after the import.
-3. `matches` compares the rows with existing events of the same uid or title.
+3. `matches` compares the rows with existing events of the same uid, 系统编号 or title.
 4. `contents` lets a row add text to a branch's existing event; `guides` turns the town's monthly themes into 月度指引.
 5. `party_days` and `phones` add warnings to the preview.
 6. After confirmation, `importer` writes the draft events, and `contents` and `guides` write their texts.

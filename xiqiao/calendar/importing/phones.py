@@ -7,6 +7,7 @@ from xiqiao.calendar.importing.rows import TIME_WORDS, with_doubt
 from xiqiao.calendar.importing.series_offers import SERIES
 from xiqiao.core.text.phones import PHONE, plain_in_place
 from xiqiao.imports.importers import DOUBT, RowOutcome
+from xiqiao.imports.record_codes import CODE
 
 #: A whole number, or six or more digits that are neither a year nor an amount: a local landline, a short number.
 _NUMBER = re.compile(rf"{PHONE.pattern}|(?<!\d)(?!(?:19|20)\d\d\D)\d{{3,4}}[ .-]?\d{{3,}}(?![\d元])")
@@ -43,7 +44,7 @@ def with_phone_warning(outcome: RowOutcome) -> RowOutcome:
         return outcome
     sentences = readers_text([outcome])
     named = numbers_in(sentences, *outcome.changes.get(DOUBT, ()))
-    cells = [cell for key, cell in outcome.row.values.items() if key != "uid"]
+    cells = [cell for key, cell in outcome.row.values.items() if key not in ("uid", CODE)]
     if left_out := [number for number in numbers_in(*cells) if number not in named]:
         sentences += f"号码 {'、'.join(left_out)} 不导入。"
     return with_doubt(outcome, sentences) if sentences else outcome

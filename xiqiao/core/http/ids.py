@@ -9,6 +9,8 @@ import hmac
 import secrets
 
 from flask import current_app, request
+from sqlalchemy import String
+from sqlalchemy.orm import Mapped, mapped_column
 from werkzeug.routing import IntegerConverter, Map
 
 from xiqiao.core.db import LARGEST_ID
@@ -39,6 +41,12 @@ def ticked_ids(field: str = "chosen") -> list[int]:
 def new_nonce() -> str:
     """Return a random value to store in a row; another nonce makes another code."""
     return secrets.token_hex(16)
+
+
+class Listed:
+    """Record that has a 系统编号 in downloads (`imports/record_codes.py`). Those from before 1.21.0 need no nonce."""
+
+    nonce: Mapped[str | None] = mapped_column(String(32), default=new_nonce)
 
 
 def code_for(purpose: str, key: int, nonce: str) -> str:

@@ -12,6 +12,7 @@ from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import also
 from xiqiao.imports.cells.model_columns import changes_between, column_of
 from xiqiao.imports.importers import Action, Confirmed, RowOutcome, Uncompared, conflict
+from xiqiao.imports.record_codes import CODE, CODE_COLUMN, refused_change
 from xiqiao.imports.tables.rows import Row
 from xiqiao.organisation.importers import ModelImporter, Register
 from xiqiao.organisation.unit_names import normalised_name
@@ -40,10 +41,12 @@ class _Lessons(Register):
         identity = (normalised_name(title), str(row.values["speaker"]))
         if identity in self.known_lessons:
             return RowOutcome(Action.SAME, title, row)
+        if lesson := self.by_code.get(row.text(CODE)):
+            return refused_change(row, f"{lesson.title}，{lesson.speaker}主讲")
         if not row.values.get("address"):
             return conflict(row, "没有视频网址。只有讲稿或课件的，请在党史大课堂登记。")
         self.known_lessons.add(identity)
-        facts = {name: value for name, value in row.values.items() if value and name != "title"}
+        facts = {name: value for name, value in row.values.items() if value and name not in ("title", CODE)}
         return RowOutcome(Action.NEW, title, row, changes=changes_between(Lesson, {}, facts), plan=dict(row.values))
 
 
@@ -66,6 +69,7 @@ class LessonsImporter(ModelImporter):
         column_of(Lesson, "minutes", aliases=also("时长 视频时长"), example="15"),
         column_of(Lesson, "address", read=read_url, aliases=also("网址 链接 视频链接"),
                   doubtful_headers="网址|链接|地址", example="https://www.xuexi.cn/1"),
+        CODE_COLUMN,
     )  # fmt: skip
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
