@@ -152,7 +152,7 @@ def is_monthly_party_day() -> ColumnElement[bool]:
     )
 
 
-@cached(Series, series_to_kind)
+@cached(Series, series_to_kind, Kind)
 def has_monthly_series(on: date) -> bool:
     """Return whether any unit has a series of monthly party days that has not ended."""
     return has_row(select(Series.id).where(is_monthly_party_day(), is_not_before(Series.until, on)))
