@@ -54,6 +54,7 @@ def test_reminder_reaches_the_village_or_says_that_it_reaches_nobody(in_db, visi
     zhou = visitor("zhou")
     reached, unreached = (zhou.open(zhou.post(path, status=303).location) for path in paths)
     assert ("已提醒东二" in reached, "已提醒西一" in unreached, "西一没有人能登录" in unreached) == (True, False, True)
+    assert ("复制提醒通知" in reached.html, "西一：支部党员大会（" in unreached) == (False, True)
     dashboards = [visitor(login).open("/") for login in ("wen", "liang", "feng", "zhou")]
     assert ["周小敏已提醒东二" in dashboard for dashboard in dashboards] == [True, True, False, False]
 

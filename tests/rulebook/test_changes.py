@@ -17,6 +17,7 @@ from xiqiao.rulebook.definitions import Definition, First, definitions
 from xiqiao.rulebook.kinds import Number
 from xiqiao.rulebook.queries import history, in_force
 from xiqiao.rulebook.settings import APPRAISAL_LABEL
+from xiqiao.rulebook.views import COMMON_RULES
 
 ON = date(2026, 7, 1)
 
@@ -149,3 +150,12 @@ def test_each_regulation_that_a_rule_cites_names_its_edition(context):
         for first in definition.first:
             text = f"{first.source}{first.value}{definition.explanation}"
             assert not re.findall(r"《[^》]*(?:法|条例|细则|章程|规定|（试行）)》(?!（\d{4}年)", text), definition.key
+
+
+def test_rules_page_begins_with_the_dozen_and_a_search_finds_the_others(visitor):
+    lin = visitor("lin")
+    first, _, others = lin.open("/rules").html.partition("<h2>全部规则")
+    assert [key for key in COMMON_RULES if f'"/rules/{key}"' in first] == list(COMMON_RULES)
+    assert (first.count('href="/rules/'), "/rules/voting.election" in others) == (12, True)
+    found = lin.open("/rules?words=支部选举")
+    assert ("常改的规则" in found, "/rules/voting.election" in found.html) == (False, True)

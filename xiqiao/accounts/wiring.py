@@ -3,7 +3,7 @@
 from flask import Flask
 
 from xiqiao.accounts import policy, search, settings
-from xiqiao.accounts.admin import grant_review_views, grant_views, permission_views, slip_views
+from xiqiao.accounts.admin import clerk_views, grant_review_views, grant_views, permission_views, slip_views
 from xiqiao.accounts.admin import views as admin_views
 from xiqiao.accounts.admin.importer import AccountsImporter
 from xiqiao.accounts.cards import views as cards_views
@@ -27,6 +27,7 @@ def init_app(app: Flask) -> None:
         admin_views.bp,
         cards_views.bp,
         expiry_views.bp,
+        clerk_views.bp,
         grant_review_views.bp,
         grant_views.bp,
         me_views.bp,

@@ -1,5 +1,6 @@
 """A move or merger of units changes no earlier year's figures."""
 
+import re
 from datetime import date
 
 import pytest
@@ -56,7 +57,10 @@ def test_moves_and_mergers_in_january_leave_last_years_figures(in_db, visitor):
     assert before[0]["meetings.party_day"][ids["上村"]][0] == 2
     assert figures() == before
     page = lin.open(f"/meetings/books/{ids['上村']}?year={YEAR}")
-    assert ("上一 1 2" in page.words, links_on(page, f"/meetings/books/{ids['上一']}")) == (True, [])
+    assert (
+        bool(re.search(r"上一 \D*(\d+ 次 )?1 2", page.words)),
+        links_on(page, f"/meetings/books/{ids['上一']}"),
+    ) == (True, [])
     assert in_db(lambda: YearFigures(unit("下村"), YEAR + 1, today()).total.counts["members"]) == 8
 
 

@@ -1,0 +1,104 @@
+"""连续六个月未到会 names only members whom no record could show present."""
+
+from datetime import date
+
+import pytest
+
+from tests.meetings.duties.helpers import final
+from tests.meetings.helpers import loaded
+from tests.members.people import enrol, enter
+from tests.support.cast import member, person, unit
+from tests.support.days import ago
+from xiqiao.core.clock import now, today
+from xiqiao.core.dates import eve, later
+from xiqiao.core.db import db
+from xiqiao.meetings.attendance.long_absences import long_absences
+from xiqiao.meetings.attendance.models import AbsenceReason, Attendance, Presence
+from xiqiao.meetings.models import MeetingState, Source
+from xiqiao.members.facts import FactKind
+from xiqiao.members.register.affiliations import transfer_member
+from xiqiao.members.register.queries import visible_members
+from xiqiao.members.rolls import RollStanding
+
+SINCE = later(today(), months=-6)
+BRIEF = {"source": Source.BRIEF, "kept_at": "支部"}
+UNSEEN, OPEN, NAMELESS = "您看不到的记录", "没有定稿的记录", "简录或导入的记录"
+
+
+def mark(meeting, name, presence=Presence.ABSENT, *, is_expected=True, **more):
+    roll = {"position": 1, "standing": RollStanding.FULL, "is_entitled": True, "is_entitled_to_elect": True}
+    marks = {"is_expected": is_expected, "presence": presence, **more}
+    db.session.add(Attendance(meeting_id=meeting.id, member_id=member(name).id, name=name, **roll, **marks))
+    db.session.flush()
+
+
+def absent(*names):
+    meeting = final("东一", ago(30))
+    for name in names:
+        mark(meeting, name)
+
+
+def listed(login="feng"):
+    reader = person(login)
+    return {row.member.name: row.doubts for row in long_absences(reader, visible_members(reader), (SINCE, today()))}
+
+
+def move(name, to, days_ago):
+    transfer_member(member(name), unit(to), since=ago(days_ago), basis="介绍信", by=None, at=now())
+
+
+@pytest.mark.both_engines
+def test_list_has_members_of_all_six_months_who_were_absent_and_never_present(context):
+    enrol("新来的", short="东一", since=str(ago(100)))
+    absent("何炳坤", "关树根", "潘秀珍", "罗耀祥", "李丽华", "黄国权", "新来的")
+    mark(final("东一", eve(SINCE)), "何炳坤", Presence.PRESENT)
+    mark(final("东一", ago(5), state=MeetingState.VOID), "何炳坤", Presence.PRESENT)
+    mark(final("东一", SINCE), "关树根", Presence.ONLINE)
+    mark(final("东一", ago(9)), "潘秀珍", Presence.PRESENT, is_expected=False)
+    mark(final("东一", eve(SINCE)), "郭美玲")
+    move("罗耀祥", "东二", 90)
+    move("罗耀祥", "东一", 60)
+    move("李丽华", "东二", 10)
+    enter(member("黄国权"), FactKind.DIED, str(ago(2)))
+    host, guest = (final(name, ago(20)) for name in ("东一", "东二"))
+    guest.sitting_id = host.sitting_id
+    mark(guest, "谭永福")
+    assert (listed(), listed("jie")) == ({"何炳坤": []}, {})
+    assert listed("zhou") == {"何炳坤": [], "谭永福": []}
+
+
+@pytest.mark.parametrize(
+    ("keeper", "kind", "values", "presence", "for_clerk", "for_office"),
+    [
+        ("东一", "party_day", BRIEF, None, [NAMELESS], [NAMELESS]),
+        ("东一", "committee_meeting", BRIEF, None, [], []),
+        ("东二", "party_day", BRIEF, None, [], []),
+        ("樵东村", "party_lecture", BRIEF, None, [UNSEEN], [NAMELESS]),
+        ("东一", "party_day", {"state": MeetingState.DRAFT}, Presence.PRESENT, [OPEN], [OPEN]),
+        ("樵东村", "party_lecture", {}, Presence.PRESENT, [UNSEEN], None),
+        ("樵东村", "party_lecture", {}, Presence.ABSENT, [UNSEEN], []),
+    ],
+)
+def test_record_that_could_show_her_present_sets_her_apart(
+    context, keeper, kind, values, presence, for_clerk, for_office
+):
+    absent("郭美玲")
+    meeting = final(keeper, ago(10), kind, **values)
+    if presence:
+        mark(meeting, "郭美玲", presence)
+    assert (listed().get("郭美玲"), listed("zhou").get("郭美玲")) == (for_clerk, for_office)
+
+
+def test_page_has_last_day_reasons_make_up_and_absence_from_home(visitor, in_db):
+    with in_db:
+        absent("郭美玲")
+        loaded(final("东一", ago(8), "committee_meeting").id).sitting.observers = "郭美玲 妇联主席"
+        mark(final("东一", date(2026, 2, 3)), "何炳坤", Presence.PRESENT)
+        make_up = {"made_up_on": date(2026, 12, 5), "made_up_how": "送学"}
+        mark(final("东一", ago(40)), "何炳坤", absence=AbsenceReason.ILLNESS, note="住院", **make_up)
+        enter(member("何炳坤"), FactKind.AWAY, "2026-03-01")
+    feng = visitor("feng")
+    assert "/lists/long-absences" in feng.open("/lists").html
+    certain, _, doubtful = feng.open("/lists/long-absences").words.partition("无法确定")
+    assert "何炳坤 东一 2026年2月3日 因病：住院 2026年12月5日补课，送学 2026年3月1日起" in certain
+    assert ("郭美玲" in certain, "郭美玲" in doubtful) == (False, True)
