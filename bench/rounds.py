@@ -137,13 +137,11 @@ def open_places(number: int) -> Sequence[Place]:
     return db.session.scalars(found.order_by(Place.id)).all()
 
 
-def hold(size: Size, judges: Sequence[Account], places: Sequence[Place]) -> None:
-    """Up to the scoring; and on to the results if all is handed in."""
-    places = places[: size.stations]
+def planned_round(title: str, rubric: RubricVersion, judges: Sequence[Account], places: Sequence[Place]) -> Round:
+    """Plan a round with these judges, and with the places as qualified stations."""
     office = db.session.scalars(select(Account).where(Account.login == "zhou")).one()
-    rubric = rubric_of(size.indicators, office)
     planned = Round(
-        title=size.title,
+        title=title,
         year=today().year,
         category=Category.STATION,
         since=date(today().year, 1, 1),
@@ -170,6 +168,14 @@ def hold(size: Size, judges: Sequence[Account], places: Sequence[Place]) -> None
             for place in places
         ),
     )
+    return round_
+
+
+def hold(size: Size, judges: Sequence[Account], places: Sequence[Place]) -> None:
+    """Up to the scoring; and on to the results if all is handed in."""
+    office = db.session.scalars(select(Account).where(Account.login == "zhou")).one()
+    rubric = rubric_of(size.indicators, office)
+    round_ = planned_round(size.title, rubric, judges, places[: size.stations])
     while round_.stage is not Stage.SCORING:
         advance(round_, version=round_.version, by=office, at=now())
     stations = db.session.scalars(select(Station.id).where(Station.round_id == round_.id).order_by(Station.id)).all()

@@ -73,13 +73,13 @@ def _measure_splitting(server: Server, path: str) -> None:
     judge = Browser(server.port, login)
     clerk = Browser(server.port, "feng", timeout=120)
     marks = ((post, number) for number in count(1) for post in posts)
-    _mark_seconds(judge, *next(marks))  # compiles its statements and templates
+    mark_seconds(judge, *next(marks))  # compiles its statements and templates
     until_at_rest(server.process.pid)
     times = []
     with ThreadPoolExecutor(1) as pool:
         splitting = pool.submit(_timed_post, clerk, path)
         while wait([splitting], timeout=0.2).not_done:
-            times.append(_mark_seconds(judge, *next(marks)))
+            times.append(mark_seconds(judge, *next(marks)))
     response, seconds = splitting.result()
     if response.status != 303:
         raise RuntimeError(f"the scan was not split: {response.status}")
@@ -94,7 +94,7 @@ def _measure_refusal(server: Server, path: str) -> None:
     _print_time(f"refusing {TOO_MANY_PAGES} pages", seconds, REFUSAL_TARGET)
 
 
-def _mark_seconds(judge: Browser, post: Post, number: int) -> float:
+def mark_seconds(judge: Browser, post: Post, number: int) -> float:
     """Save an indicator's mark of this number, which differs from the last, and return how long that took."""
     fields = {"entry": str(1 + number % 2), "reason": "现场看到", "drawn_from": str(number), "token": post.token}
     response, seconds = _timed_post(judge, post.path, **fields)

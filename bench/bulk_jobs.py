@@ -1,0 +1,309 @@
+"""The jobs of `bench.locks`. Each prepares its data, and yields the steps to measure with their labels."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Generator, Iterable, Sequence
+from datetime import date, timedelta
+from decimal import Decimal
+from functools import partial
+from io import BytesIO
+from itertools import cycle, islice
+from typing import Any, NamedTuple
+
+from openpyxl import Workbook
+from sqlalchemy import delete, select, update
+from werkzeug.test import TestResponse
+
+from bench.bulk import add
+from bench.data import name_of
+from bench.rounds import bring_in_judges, open_places, planned_round
+from tests.imports.staged import post_file, read, uploaded
+from tests.meetings.helpers import started
+from tests.support.cast import account, unit
+from tests.support.visitor import Visitor
+from xiqiao.appraisal.models import Round
+from xiqiao.appraisal.rounds.actions import advance
+from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rubrics.draft_lines import DraftLine
+from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind, Scale
+from xiqiao.appraisal.rubrics.models import Category
+from xiqiao.appraisal.rubrics.versions import make_rubric
+from xiqiao.calendar.events.plan import set_times
+from xiqiao.calendar.models import Event, Kind
+from xiqiao.core.app import Intranet
+from xiqiao.core.clock import at_minute, now, today
+from xiqiao.core.dates import later
+from xiqiao.core.db import db
+from xiqiao.demo.round_maker import reload_round
+from xiqiao.imports.batches.rereading import read_with_answers
+from xiqiao.imports.models import Batch
+from xiqiao.jobs.worker import run_next_job
+from xiqiao.members.facts import FactKind
+from xiqiao.members.importing.matches import MOVE, WHETHER_MOVED
+from xiqiao.members.models import PRESENT, Fact, Member
+from xiqiao.organisation.models import Unit, UnitKind
+from xiqiao.organisation.queries import branches
+
+Steps = Generator[tuple[str, Callable[[], object]], None, None]
+
+
+class Job(NamedTuple):
+    steps: Callable[[Intranet, int], Steps]
+    usual_size: int
+
+
+def _signed_in(app: Intranet, login: str = "lin") -> Visitor:
+    visitor = Visitor(app)
+    visitor.sign_in_as(login)
+    return visitor
+
+
+def _post(
+    visitor: Visitor, path: str, status: int | None = 303, headers: dict | None = None, **fields: Any
+) -> Callable[[], TestResponse]:
+    """Return a step that posts these fields. Unlike `Visitor.post`, it does not parse the page."""
+    data = {"csrf_token": visitor.token(), **fields}
+
+    def send() -> TestResponse:
+        response = visitor.client.post(path, data=data, headers=headers)
+        if status not in (None, response.status_code):
+            words = " ".join(re.sub("<[^>]*>", " ", response.text.partition("<main")[2]).split())
+            raise RuntimeError(f"{path}: {response.status_code} {words[:500]}")
+        return response
+
+    return send
+
+
+def _undo(visitor: Visitor) -> Callable[[], TestResponse]:
+    """Return a step that undoes the visitor's last act."""
+    with visitor.client.session_transaction() as cookie:
+        offer = next(text for kind, text in reversed(cookie.pop("_flashes")) if kind == "undo")
+    return _post(visitor, offer.split()[-1])
+
+
+def _workbook(header: str, rows: Iterable[Sequence[object]]) -> bytes:
+    book = Workbook(write_only=True)
+    sheet = book.create_sheet()
+    for row in (header.split(), *rows):
+        sheet.append(row)
+    stream = BytesIO()
+    book.save(stream)
+    return stream.getvalue()
+
+
+def staged_transfers(app: Intranet, size: int) -> str:
+    """Return the URL of a roster in which that many members go to the next branch, and to a 党小组 if it has one."""
+    with app.app_context():
+        units = db.session.scalars(branches().where(~Unit.is_functional)).all()
+        following = {old.id: new for old, new in zip(units, [*units[1:], units[0]], strict=True)}
+        groups = dict(
+            db.session.execute(select(Unit.parent_id, Unit.short_name).filter_by(kind=UnitKind.PARTY_GROUP)).all()
+        )
+        members = (
+            select(Member).where(Member.standing.in_(PRESENT), Member.birth.is_not(None)).order_by(Member.id.desc())
+        )
+        moves = [(member, following[member.branch_id]) for member in db.session.scalars(members.limit(size))]
+        rows = [(member.name, member.sex.label, member.birth.iso, to.name, groups.get(to.id)) for member, to in moves]
+    path = uploaded(_signed_in(app), _workbook("姓名 性别 出生年月 所在支部 党小组", rows), day=str(today()))
+    with app.app_context():
+        batch = db.session.get_one(Batch, int(path.rpartition("/")[2]))
+        read_with_answers(batch, columns={}, other_answers={WHETHER_MOVED: MOVE}, at=now())
+        db.session.commit()
+    read(app, path)
+    return path
+
+
+def transfers(app: Intranet, size: int) -> Steps:
+    office, path = _signed_in(app), staged_transfers(app, size)
+    yield "transfers by a roster", _post(office, f"{path}/confirm")
+    yield "  their roll-back", _post(office, f"{path}/roll-back")
+
+
+def _grow_branch(app: Intranet, size: int) -> tuple[int, dict[int, str]]:
+    """Move that many members to 东一, as if they had always been there. Return its id, and their names by id."""
+    with app.app_context():
+        branch_id = unit("东一").id
+        members = select(Member.id, Member.name).where(Member.standing.in_(PRESENT)).order_by(Member.id.desc())
+        names = dict(db.session.execute(members.limit(size)).all())
+        their_facts = Fact.member_id.in_(names)
+        db.session.execute(delete(Fact).where(their_facts, Fact.kind.in_((FactKind.GROUP, FactKind.HOSTED))))
+        db.session.execute(update(Fact).where(their_facts, Fact.kind == FactKind.AFFILIATION).values(unit_id=branch_id))
+        db.session.execute(update(Member).where(Member.id.in_(names)).values(branch_id=branch_id, group_id=None))
+        db.session.commit()
+    return branch_id, names
+
+
+def _event(clerk: Visitor, branch_id: int, day: date) -> tuple[str, dict[str, str]]:
+    """Publish an event that asks for replies. Return its URL, and the hidden fields of its list."""
+    with clerk.app.app_context():
+        kind_id = db.session.scalar(select(Kind.id).filter_by(name="党课"))
+    plan = {"day": today() + timedelta(days=20), "starts": "19:30", "ends": "20:30", "place_words": "祠堂"}
+    response = clerk.fill_in(f"/calendar/events/new?unit={branch_id}", kinds=kind_id, wants_reply="y", **plan)
+    path = response.location.removesuffix("/text")
+    clerk.fill_in(path, f"{path}/publication")
+    with clerk.app.app_context():
+        event = db.session.get_one(Event, int(path.rpartition("/")[2]))
+        set_times(event, at_minute(day, 19 * 60), at_minute(day, 20 * 60), is_whole_day=False)
+        db.session.commit()
+        return path, {"hours": str(event.hours), "seen": now().isoformat()}
+
+
+def arrivals(app: Intranet, size: int) -> Steps:
+    clerk, (branch_id, names) = _signed_in(app, "feng"), _grow_branch(app, size)
+    path, hidden = _event(clerk, branch_id, today())
+    tick = partial(_post, clerk, f"{path}/arrivals", chosen=[*names], **hidden)
+    yield "arrivals, all ticked", tick()
+    yield "  their removal", tick(act="undo")
+    yield "  its undo", _undo(clerk)
+
+
+def replies(app: Intranet, size: int) -> Steps:
+    clerk, (branch_id, names) = _signed_in(app, "feng"), _grow_branch(app, size)
+    path, hidden = _event(clerk, branch_id, today() + timedelta(days=20))
+    yield "replies, all ticked", _post(clerk, f"{path}/replies", chosen=[*names], act="attend", **hidden)
+    yield "  their undo", _undo(clerk)
+
+
+def chain(app: Intranet, size: int) -> Steps:
+    clerk, (branch_id, names) = _signed_in(app, "feng"), _grow_branch(app, size)
+    path, hidden = _event(clerk, branch_id, today() + timedelta(days=20))
+    lines = list(enumerate(islice(names.items(), 30)))
+    text = "\n".join(f"{number + 1}. {name}" for number, (_, name) in lines)
+    yield "30 pasted replies, by members", _post(clerk, f"{path}/chain", 200, text=text)
+    hidden |= {f"member-{number}": str(key) for number, (key, _) in lines}
+    hidden |= {f"answer-{number}": "attend" for number, _ in lines}
+    yield "  entering them", _post(clerk, f"{path}/chain", text=text, **hidden)
+
+
+def cards(app: Intranet, size: int) -> Steps:
+    branch_id, _ = _grow_branch(app, size)
+    yield "personal cards", _post(_signed_in(app, "feng"), f"/units/{branch_id}/cards", 200)
+
+
+def groups(app: Intranet, size: int) -> Steps:
+    clerk, (branch_id, names) = _signed_in(app, "feng"), _grow_branch(app, size)
+    with app.app_context():
+        group_id = db.session.scalar(select(Unit.id).filter_by(parent_id=branch_id, kind=UnitKind.PARTY_GROUP))
+    yield "members into a group", _post(clerk, f"/units/{group_id}/group", people=[*names], since=str(today()))
+    yield "  its undo", _undo(clerk)
+
+
+def minutes(app: Intranet, size: int) -> Steps:
+    text = "\n".join(f"{name}因病请假。" for name in islice(cycle(("罗耀祥", "李丽华", "黄国权")), size // 9))
+    with app.app_context():
+        meeting = started()
+        path, item = f"/meetings/{meeting.id}", meeting.sitting.items[0]
+        values = {"title": item.title, "version": item.version, "text": text}
+        action, fields = f"{path}/items/{item.id}", {f"item{item.id}-{key}": value for key, value in values.items()}
+        db.session.commit()
+    clerk = _signed_in(app, "feng")
+    clerk.open(f"{path}/minutes")
+    headers = {**clerk.headers(htmx=True), "HX-Current-URL": f"http://localhost{path}/minutes"}
+    yield "minutes, by characters", _post(clerk, action, 200, headers, **fields)
+
+
+def stations(app: Intranet, size: int) -> Steps:
+    """Begin a round with 系统数据 whose stations lie in different units, and paste figures for them."""
+    with app.app_context():
+        office, village = account("zhou"), unit("樵东村")
+        first_id = max(db.session.scalars(select(Unit.id))) + 1
+        like = db.session.execute(select(Unit.__table__).filter_by(id=unit("东一").id)).mappings().one()
+        new_ids = range(first_id, first_id + size)
+        names = ({"id": key, "name": f"第{key}党支部", "short_name": f"第{key}"} for key in new_ids)
+        add(Unit, ({**like, **name, "path": f"{village.path}{name['id']}/"} for name in names))
+        lines = [
+            DraftLine(
+                "1",
+                "组织",
+                "党日",
+                IndicatorKind.AUTO,
+                Scale(Decimal(10), step=Decimal(1), source="meetings.party_day"),
+            ),
+            DraftLine(
+                "2",
+                "组织",
+                "台账",
+                IndicatorKind.MANUAL,
+                Scale(Decimal(10), step=Decimal(1)),
+                gathering=Gathering.OFFICE,
+            ),
+            DraftLine("3", "组织", "服务", IndicatorKind.MANUAL, Scale(Decimal(80), step=Decimal(1))),
+        ]
+        rubric = make_rubric(Category.STATION, "测速", lines, source="测速用", by=office, at=now())
+        places = open_places(size)
+        round_ = planned_round("测速", rubric, bring_in_judges()[:7], places)
+        rows = [f"{place.name}\t8" for place in places]
+        round_id = round_.id
+        db.session.commit()
+
+    def begin() -> None:
+        with app.app_context():
+            round_ = reload_round(db.session.get_one(Round, round_id))
+            while round_.stage is not Stage.SCORING:
+                advance(round_, version=round_.version, by=account("zhou"), at=now())
+            db.session.commit()
+
+    yield "beginning a round", begin
+    paste = partial(_post, _signed_in(app, "zhou"), f"/rounds/{round_id}/figures", act="check")
+    yield "  checking pasted figures", paste(200, pasted="\n".join(rows))
+    yield "  39 times as many, refused", paste(None, pasted="\n".join(rows * 39))
+
+
+def _import(app: Intranet, label: str, kind: str, content: bytes) -> Steps:
+    office = _signed_in(app)
+    path = post_file(office, kind, content).location
+    yield f"{label}: reading", partial(read, app, path)
+    yield "  confirming " + label, _post(office, f"{path}/confirm")
+
+
+def long_sheet(app: Intranet, size: int) -> Steps:
+    rows = ((name_of(number) + chr(0x4E00 + number // 150), "女", "东一") for number in range(size))
+    path = post_file(_signed_in(app), "members", _workbook("姓名 性别 所在支部", rows)).location
+    yield "reading a roster, or refusing", partial(read, app, path)
+
+
+def events(app: Intranet, size: int) -> Steps:
+    rows = (
+        (f"志愿服务第{number}场", str(today() + timedelta(days=1 + number % 300)), "祠堂") for number in range(size)
+    )
+    yield from _import(app, "events", "events", _workbook("标题 日期 地点", rows))
+
+
+def plan(app: Intranet, size: int) -> Steps:
+    """Import the branches' party days of twelve months, which meet the events of the monthly series."""
+    with app.app_context():
+        names = [branch.name for branch in db.session.scalars(branches().where(~Unit.is_functional))]
+    days = [later(today().replace(day=5), months=months) for months in range(1, 13)]
+    rows = (("主题党日", str(day), name, "学习党章") for name in names for day in days)
+    yield from _import(app, "a plan", "events", _workbook("标题 日期 承办单位 内容", islice(rows, size)))
+
+
+def new_branches(app: Intranet, size: int) -> Steps:
+    """Import branches while a series for all runs, and let the worker write their events."""
+    _run_jobs(app)
+    rows = ((f"新设第{number}党支部", "党支部", "樵东村") for number in range(size))
+    yield from _import(app, "branches", "units", _workbook("名称 类别 上级", rows))
+    yield "  writing their events", partial(_run_jobs, app)
+
+
+def _run_jobs(app: Intranet) -> None:
+    with app.app_context():
+        while run_next_job():
+            pass
+
+
+JOBS = {
+    "transfers": Job(transfers, 600),
+    "arrivals": Job(arrivals, 600),
+    "replies": Job(replies, 40),
+    "chain": Job(chain, 200),
+    "cards": Job(cards, 100),
+    "groups": Job(groups, 10),
+    "minutes": Job(minutes, 1000),
+    "stations": Job(stations, 100),
+    "sheet": Job(long_sheet, 2001),
+    "events": Job(events, 500),
+    "plan": Job(plan, 120),
+    "branches": Job(new_branches, 70),
+}
