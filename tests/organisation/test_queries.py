@@ -83,3 +83,12 @@ def test_siblings_are_sorted_by_numeric_id_not_by_path_text(village):
         unit(name).path = village.path + ids
     listed = [row.short_name for row in db.session.scalars(queries.all_units()) if village.contains(row)]
     assert listed == ["樵西村", "西一", "西厂", "西五", "新组"]
+
+
+@pytest.mark.both_engines
+def test_units_inside_more_than_a_thousand_paths_are_found(village):
+    paths = [unit("东一").path, unit("东二").path]
+    unknown = [f"{village.path}{number}/" for number in range(9000, 10_500)]
+    assert (
+        where(queries.is_inside([*paths, *unknown])) == where(queries.is_inside(paths)) != where(queries.is_inside([]))
+    )

@@ -3,6 +3,7 @@
 A unit that still has open accounts or their grants cannot be dissolved.
 """
 
+from collections.abc import Sequence
 from datetime import date
 
 from sqlalchemy import ColumnElement, and_, event, exists, inspect, or_, select, update
@@ -72,16 +73,19 @@ class AccountsOnUnits(UnitHooks):
 
 
 @event.listens_for(Session, "after_flush")
-def move_accounts(session: Session, _context: object) -> None:
-    """Move the account and its role 党员 whenever a member's branch changes: by transfer, correction or import."""
+def _move_accounts_after_flush(session: Session, _context: object) -> None:
     members = [member for member in session.dirty if isinstance(member, Member) and member.branch_id]
-    moved_ids = [member.id for member in members if inspect(member).attrs.branch_id.history.has_changes()]
-    # The statements go to the connection, since the session is in the middle of a flush.
+    move_accounts([member.id for member in members if inspect(member).attrs.branch_id.history.has_changes()])
+
+
+def move_accounts(moved_ids: Sequence[int]) -> None:
+    """Move the account and its role 党员 whenever a member's branch changes: by transfer, correction or import."""
+    # The statements go to the connection, since the session may be in the middle of a flush.
     for member_ids in split_keys(moved_ids):
         new_branch = select(Member.branch_id).where(Member.id == Account.member_id).scalar_subquery()
         is_moved = Account.member_id.in_(member_ids)
         accounts = update(Account).where(is_moved, Account.unit_id.in_(BRANCHES))
-        session.connection().execute(accounts.values(unit_id=new_branch, version=Account.version + 1))
+        db.session.connection().execute(accounts.values(unit_id=new_branch, version=Account.version + 1))
         grants = update(Grant).where(
             Grant.role == Role.MEMBER,
             Grant.ended_at.is_(None),
@@ -91,4 +95,4 @@ def move_accounts(session: Session, _context: object) -> None:
         )
         member_branches = select(Member.branch_id).join(Account, Account.member_id == Member.id)
         holder_branch = member_branches.where(Account.id == Grant.account_id).scalar_subquery()
-        session.connection().execute(grants.values(unit_id=holder_branch))
+        db.session.connection().execute(grants.values(unit_id=holder_branch))

@@ -10,9 +10,10 @@ from xiqiao.accounts.cards import views as cards_views
 from xiqiao.accounts.grants.queries import local_units_looked_after
 from xiqiao.accounts.sign_in import expiry_views, me_views
 from xiqiao.accounts.sign_in import views as sign_in_views
-from xiqiao.accounts.unit_hooks import AccountsOnUnits
+from xiqiao.accounts.unit_hooks import AccountsOnUnits, move_accounts
 from xiqiao.core.http.features import add_pages
 from xiqiao.imports.importers import register
+from xiqiao.members.register.hooks import members_written
 from xiqiao.members.visits.selections import units_served
 from xiqiao.organisation.unit_hooks import register_unit_hooks
 
@@ -37,3 +38,4 @@ def init_app(app: Flask) -> None:
     )
     register(AccountsImporter())
     register_unit_hooks(AccountsOnUnits())
+    members_written.connect(move_accounts)

@@ -1,6 +1,8 @@
 """Append entries to the log: in the transaction of an action, or after a request that changed nothing."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
 from functools import partial
 from typing import Any, cast
 
@@ -28,6 +30,8 @@ PHONE_DIGITS_LEAST = 6
 #: Longest title or path that an entry stores.
 LONGEST_TEXT = 200
 
+_held_entries: ContextVar[list[dict[str, Any]] | None] = ContextVar("held_entries", default=None)
+
 
 def actor_name(by: Person | None) -> str:
     return str(by.name) if by else SYSTEM
@@ -51,7 +55,24 @@ def record_each(
     unit_path: str = NOTHING,
 ) -> None:
     """Append one entry for each set of facts, in a single statement. The other arguments are those of `audit_log`."""
-    _append(db.session(), act, facts_by_entry, shared_columns=_shared_columns(by, about, unit_path))
+    columns = _shared_columns(by, about, unit_path)
+    entries = [_entry(act, facts, columns) for facts in facts_by_entry]
+    if (held_entries := _held_entries.get()) is None:
+        _append(db.session(), entries)
+    else:
+        held_entries += entries
+
+
+@contextmanager
+def logged_together() -> Iterator[None]:
+    """Append the entries of this block in a single statement at its end. The block must not undo a part of itself."""
+    entries: list[dict[str, Any]] = []
+    token = _held_entries.set(entries)
+    try:
+        yield
+    finally:
+        _held_entries.reset(token)
+    _append(db.session(), entries)
 
 
 def record_access(act: str, *, by: Person | None, about: Reference | None = None, **facts: Any) -> None:
@@ -59,9 +80,7 @@ def record_access(act: str, *, by: Person | None, about: Reference | None = None
 
     If the entry cannot be written, the response is 503: no sensitive page is shown without an entry.
     """
-    write_afterwards(
-        partial(_append, act=act, facts_by_entry=[facts], shared_columns=_shared_columns(by, about, NOTHING))
-    )
+    write_afterwards(partial(_append, entries=[_entry(act, facts, _shared_columns(by, about, NOTHING))]))
 
 
 def record_elsewhere(act: str, connection: Connection, **facts: Any) -> None:
@@ -86,26 +105,27 @@ def _shared_columns(by: Person | None, about: Any, unit_path: str) -> dict[str, 
     }
 
 
-def _append(
-    session: Session, act: str, facts_by_entry: Sequence[Mapping[str, Any]], *, shared_columns: Mapping[str, Any]
-) -> None:
-    """Insert an entry for each set of facts. Only one transaction writes at a time, so the chain cannot fork.
+def _entry(act: str, facts: Mapping[str, Any], shared_columns: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the columns of an entry, except those of its place in the chain."""
+    keys = CATALOGUE[act].keys
+    if facts.keys() != keys:
+        raise TypeError(f"{act} needs {sorted(keys)}, got {sorted(facts)}")
+    details = canonical(_masked(facts_to_store(act, facts)))
+    return {"act": act, "details": details, "algorithm": ALGORITHM, **shared_columns}
+
+
+def _append(session: Session, entries: Sequence[dict[str, Any]]) -> None:
+    """Chain the entries and insert them. Only one transaction writes at a time, so the chain cannot fork.
 
     The insert bypasses the ORM, because a pending object would make the next query flush the whole session.
     """
-    keys = CATALOGUE[act].keys
-    rows: list[dict[str, Any]] = []
     first_seq, prev = _end_of_chain(session)
-    for seq, facts in enumerate(facts_by_entry, first_seq):
-        if facts.keys() != keys:
-            raise TypeError(f"{act} needs {sorted(keys)}, got {sorted(facts)}")
-        details = canonical(_masked(facts_to_store(act, facts)))
-        row = {"seq": seq, "act": act, "details": details, "algorithm": ALGORITHM, "prev": prev, **shared_columns}
-        prev = hash_of(payload_of(row))
-        rows.append({**row, "hash": prev})
-    if rows:
-        session.connection().execute(INSERT, rows)
-    session.info["end_of_chain"] = _transaction(session), first_seq + len(facts_by_entry), prev
+    for seq, entry in enumerate(entries, first_seq):
+        entry.update(seq=seq, prev=prev)
+        entry["hash"] = prev = hash_of(payload_of(entry))
+    if entries:
+        session.connection().execute(INSERT, entries)
+    session.info["end_of_chain"] = _transaction(session), first_seq + len(entries), prev
 
 
 def _end_of_chain(session: Session) -> tuple[int, str]:

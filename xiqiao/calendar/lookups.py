@@ -24,7 +24,8 @@ def own_member() -> Member:
 
 def ticked_members(people: Sequence[Member]) -> list[Member]:
     """Return the people who were ticked. Raises RuleBroken if nobody was."""
-    members = [member for member in people if member.id in ticked_ids()]
+    member_ids = set(ticked_ids())
+    members = [member for member in people if member.id in member_ids]
     if not members:
         raise RuleBroken("没有勾选人。")
     return members

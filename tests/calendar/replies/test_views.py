@@ -10,6 +10,7 @@ from tests.support.actions import cancel_event
 from tests.support.cast import unit
 from tests.support.days import soon
 from tests.support.log import logged
+from tests.support.undo import undo_link
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.models import Answer, SignUp
 from xiqiao.calendar.replies.arrivals import arrive
@@ -288,3 +289,27 @@ def test_notice_names_the_limit_and_the_clerk_is_asked_to_tell_a_promoted_member
     for leaving, promoted in (("何炳坤", "李丽华"), ("李丽华", "潘秀珍")):
         feng.post(f"{path}/sign-ups/{member(leaving).id}/withdrawal")
         assert f"请告诉本人：{promoted}。" in feng.open(f"{path}/replies")
+
+
+def test_replies_for_too_many_people_are_refused_with_the_ticks_kept(visitor, monkeypatch):
+    monkeypatch.setattr("xiqiao.calendar.replies.views.MOST_REPLIES", 1)
+    path, chosen = path_of(published(wants_reply=True), "replies"), ticks("罗耀祥", "李丽华")
+    log = logged("event.replied")
+    refused = visitor("feng").fill_in(path, status=422, chosen=chosen, act="attend")
+    assert "一次最多代 1 人回复" in refused
+    boxes = [box for box in refused.document.all("input") if box.get("name") == "chosen" and "checked" in box]
+    assert {int(box["value"]) for box in boxes} == {*chosen}
+    assert logged("event.replied") == log
+
+
+def test_ticking_more_arrivals_and_undoing_them_needs_no_more_statements(visitor, statements):
+    def count_for(*names):
+        path, chosen = path_of(published(day=today()), "arrivals"), ticks(*names)
+        page = feng.open(path)
+        with statements() as seen:
+            feng.fill_in(undo_link(feng.open(feng.submit(page, path, status=303, chosen=chosen).location)))
+        return sum("event_arrival" in statement or "audit_entry" in statement for statement in seen)
+
+    feng = visitor("feng")
+    count_for("罗耀祥")
+    assert count_for("罗耀祥", "李丽华") == count_for("罗耀祥", "李丽华", "黄国权", "何炳坤")

@@ -1,9 +1,11 @@
 """Sheets as clerks have them become rows; everything odd is said with sheet, row, cell and what to do."""
 
+import pytest
 from openpyxl.styles import Font
 
 from tests.imports.books import book, on_disk, raw_sheet, roster
 from tests.imports.staged import reading, tables_of
+from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.formats.workbook import unpack
 from xiqiao.imports.tables.rows import NOTE, WARNING
 from xiqiao.members.importing.importer import MembersImporter
@@ -75,10 +77,9 @@ def test_hidden_and_struck_cells_are_read_and_reported(tmp_path):
     ]
 
 
-def test_truncated_sheet_gives_a_warning():
-    assert reading(MembersImporter, raw_sheet("姓名 性别", is_cut=True)) == [
-        "东一：请核对 第 20000 行以后的没有读入；名单更长的请分几份导入。"
-    ]
+def test_sheet_that_is_too_long_is_refused_whole():
+    with pytest.raises(RuleBroken, match="“东一”超过 20000 行，没有导入任何内容"):
+        reading(MembersImporter, raw_sheet("姓名 性别", is_cut=True))
 
 
 def test_export_artefacts_and_null_placeholders_are_stripped_from_cells(tmp_path):

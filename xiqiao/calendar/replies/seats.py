@@ -92,6 +92,10 @@ def _note_causes(session: Session, _context: object) -> None:
         session.info[_IS_DUE] = True
 
 
+def note_changed_members(_moved_ids: object) -> None:
+    db.session.info[_IS_DUE] = True
+
+
 @listens_for(db.session, "before_commit")
 def _assign_due_seats(session: Session) -> None:
     if not session.in_nested_transaction():

@@ -8,9 +8,9 @@ from flask_login import current_user
 from xiqiao.calendar.lookups import ticked_members
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.replies import actions as replies
-from xiqiao.calendar.replies.arrivals import after_arrivals, arrive, undo_arrival
+from xiqiao.calendar.replies.arrivals import after_arrivals, arrive, ids_of_arrived, undo_arrival
 from xiqiao.calendar.replies.attendance_list import AttendanceList, own_attendance_list
-from xiqiao.calendar.replies.participants import people_who_came
+from xiqiao.core.authority import require_user
 from xiqiao.core.clock import now
 from xiqiao.core.display.formatting import first_five
 from xiqiao.members.models import Member
@@ -19,14 +19,14 @@ from xiqiao.members.models import Member
 def enter_ticked_arrivals(event: Event) -> str:
     """Store the arrivals of the ticked members. Return how many were added, and what follows for the record."""
     attendance = own_attendance_list(event)
-    arrived = set(people_who_came(event))
+    arrived_ids = ids_of_arrived(event)
     ticked = ticked_members(attendance.people)
-    absent = _recorded_as_absent(attendance, ticked, arrived)
+    absent = _recorded_as_absent(attendance, ticked, arrived_ids)
     on_leave = [member for member in _on_unseen_leave(event, ticked) if member not in absent]
-    members = [member for member in ticked if member not in (*absent, *on_leave)]
-    for member in members:
-        arrive(event, member, by=current_user, at=now())
-    count = sum(member not in arrived or member.id not in attendance.arrived_ids for member in members)
+    left_out = {*absent, *on_leave}
+    members = [member for member in ticked if member not in left_out]
+    arrive(event, *members, by=require_user(), at=now())
+    count = sum(member.id not in arrived_ids or member.id not in attendance.arrived_ids for member in members)
     message = f"已登记 {count} 人到场。"
     if on_leave:
         message += f"{first_five(member.name for member in on_leave)}刚请了假，不在其内；来了的请点名字。"
@@ -39,10 +39,9 @@ def enter_ticked_arrivals(event: Event) -> str:
 def remove_ticked_arrivals(event: Event) -> str:
     """Undo the arrivals of the ticked members. Return how many were removed, and what follows for the record."""
     attendance = own_attendance_list(event)
-    arrived_ids = {member.id for member in people_who_came(event)} | (attendance.arrived_ids - attendance.recorded_ids)
+    arrived_ids = ids_of_arrived(event) | (attendance.arrived_ids - attendance.recorded_ids)
     members = [member for member in ticked_members(attendance.people) if member.id in arrived_ids]
-    for member in members:
-        undo_arrival(event, member, by=current_user)
+    undo_arrival(event, *members, by=current_user)
     consequences = after_arrivals(event, [member.id for member in members], current_user, now())
     return f"已撤销 {len(members)} 人的到场。{''.join(consequences)}"
 
@@ -57,7 +56,7 @@ def _on_unseen_leave(event: Event, members: Sequence[Member]) -> list[Member]:
     ]
 
 
-def _recorded_as_absent(attendance: AttendanceList, members: Sequence[Member], arrived: set[Member]) -> list[Member]:
+def _recorded_as_absent(attendance: AttendanceList, members: Sequence[Member], arrived_ids: set[int]) -> list[Member]:
     """Return the ticked members whose absence in a record stays. Only a press for one person changes it.
 
     A complete record does not even follow that, if the list had the arrival before.
@@ -66,5 +65,5 @@ def _recorded_as_absent(attendance: AttendanceList, members: Sequence[Member], a
         member
         for member in members
         if member.id in attendance.absent_ids
-        and (len(members) > 1 or (member.id in attendance.recorded_ids and member in arrived))
+        and (len(members) > 1 or (member.id in attendance.recorded_ids and member.id in arrived_ids))
     ]

@@ -9,7 +9,7 @@ from sqlalchemy import ForeignKey, FromClause, select
 from xiqiao.core.db import Base, db
 
 #: Number of values in one statement; the engines take a few thousand.
-_VALUES_AT_ONCE = 500
+VALUES_AT_ONCE = 500
 
 
 @cache
@@ -23,7 +23,7 @@ def rows_referring(key: ForeignKey, rows: Sequence[Mapping[str, Any]]) -> list[d
     """Return the rows that refer to one of these rows by this foreign key. The session is not flushed."""
     values = [row[key.column.name] for row in rows]
     dependants = list[dict[str, Any]]()
-    for start in range(0, len(values), _VALUES_AT_ONCE):
-        query = select(key.parent.table).where(key.parent.in_(values[start : start + _VALUES_AT_ONCE]))
+    for start in range(0, len(values), VALUES_AT_ONCE):
+        query = select(key.parent.table).where(key.parent.in_(values[start : start + VALUES_AT_ONCE]))
         dependants += map(dict, db.session.connection().execute(query).mappings())
     return dependants

@@ -54,7 +54,7 @@ def text_sheet(content: bytes, name: str) -> RawSheet:
             if any(texts):
                 values = [float(word) if MONTH_AS_NUMBER.fullmatch(word) else text_cell(word) for word in texts]
                 rows.append((number, False, values))
-        is_cut = next(lines, None) is not None
+        is_cut = any(cell.strip() for cells in lines for cell in cells)
     except (csv.Error, ValueError) as error:
         raise RuleBroken("文件里有没有配对的引号，读不下去。请用 Excel 或 WPS 另存为 .xlsx 再传。", "file") from error
     sheet_name = PurePath(name).stem[:31] or "表"

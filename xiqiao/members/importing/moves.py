@@ -1,20 +1,28 @@
 """Transfers (转接) that a later roster shows, and that the user has agreed to."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
 from sqlalchemy import select
-from sqlalchemy.orm import joinedload
 
+from xiqiao.audit.record import logged_together
+from xiqiao.core.clock import local_day
+from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
-from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.exceptions import RuleBroken, refuse
 from xiqiao.imports.importers import Confirmed
-from xiqiao.members.facts import valid_facts
+from xiqiao.members.facts import FactKind, contradictions, valid_facts, why_worse
 from xiqiao.members.models import Fact, Member
-from xiqiao.members.register.affiliations import ENDED_BY_TRANSFER, assign_group, transfer_member
-from xiqiao.members.register.fact_queries import facts_of
+from xiqiao.members.register.affiliations import (
+    ENDED_BY_TRANSFER,
+    GROUP_BASIS,
+    ended_by_transfer,
+    log_transfer,
+    transfer_reason,
+)
+from xiqiao.members.register.fact_actions import log_new_fact, refuse_fact, remainder_of
 from xiqiao.organisation.models import Unit
 
 
@@ -26,29 +34,47 @@ def why_not_move(facts: Sequence[Fact], since: date) -> str:
     return ""
 
 
-def move_member(
-    trace: dict[str, Any], *, branch_id: int, group_id: int | None, since: date, confirmed: Confirmed
-) -> None:
-    """Transfer the member `trace["id"]` to a branch, and a 党小组 if given, as the page 转接 does.
+class Move:
+    """Transfer of a detached member, checked and prepared in memory by the rules of the pages 转接 and 编入.
 
-    The data that `restore_facts` needs to undo it is added to `trace`. Raises RuleBroken if the transfer is refused.
+    The branch and the 党小组 may have temporary ids. Raises RuleBroken if the transfer is refused.
     """
-    member = db.session.scalars(select(Member).filter_by(id=trace["id"]).options(joinedload(Member.branch))).one()
-    old_facts = valid_facts(facts_of(member.id))
-    old_ids = {fact.id for fact in facts_of(member.id)}
-    if not member.is_present:
-        trace["returned"] = True
-    try:
-        branch = db.session.get_one(Unit, branch_id)
-        transfer_member(member, branch, since=since, basis=confirmed.basis, by=confirmed.by, at=confirmed.at)
-        if group_id:
-            assign_group(db.session.get_one(Unit, group_id), [member], since=since, by=confirmed.by, at=confirmed.at)
-    except RuleBroken as error:
-        raise RuleBroken(f"{member.name}：{error.sentence}没有导入任何内容。") from error
-    for fact in facts_of(member.id):
-        if fact.id not in old_ids:
-            fact.batch_id = confirmed.batch_id
-    trace["superseded"] += [fact.id for fact in old_facts if fact.superseded_at is not None]
-    trace["written"] = trace["version"]  # one more than before the import, as `roll_backs` expects
-    trace["version"] = member.version
-    trace["moved"] = True
+
+    def __init__(self, member: Member, facts: list[Fact], plan: Mapping[str, Any], confirmed: Confirmed) -> None:
+        self.member = member
+        self.old_branch_id = member.branch_id
+        since = date.fromisoformat(plan["since"])
+        self.stay = Fact(kind=FactKind.AFFILIATION, since=since, unit_id=plan["moves_to"], basis=confirmed.basis)
+        self.group_stays = []
+        if group_id := plan["new"].get("group"):
+            self.group_stays = [Fact(kind=FactKind.GROUP, since=since, unit_id=group_id, basis=GROUP_BASIS)]
+        self.new_facts = [self.stay, *self.group_stays]
+        try:
+            self.ended_facts = ended_by_transfer(member, facts, self.stay.unit_id, since)
+            for fact in self.ended_facts:
+                for copy in remainder_of(fact, eve(since), by=confirmed.by, at=confirmed.at):
+                    copy.replaces_id = fact.id
+                    self.new_facts.append(copy)
+            facts_after = [*(fact for fact in facts if fact not in self.ended_facts), *self.new_facts]
+            refuse(why_worse(contradictions(facts, member.birth), contradictions(facts_after, member.birth)))
+        except RuleBroken as error:
+            raise RuleBroken(f"{member.name}：{error.sentence}没有导入任何内容。") from error
+
+
+def finish_moves(moves: Sequence[Move], stored_ids: Mapping[int, int], confirmed: Confirmed) -> dict[int, str]:
+    """Check the units of the transfers, which exist by now, and log them. Return why each ended fact ends, by id."""
+    units: dict[int | None, Unit] = {unit.id: unit for unit in db.session.scalars(select(Unit))} if moves else {}
+    stays = [stay for move in moves for stay in (move.stay, *move.group_stays)]
+    for stay in stays:
+        stay.unit_id = stored_ids.get(stay.unit_id or 0, stay.unit_id)
+    for stay in {(stay.unit_id, stay.since): stay for stay in stays}.values():
+        refuse_fact(stay, local_day(confirmed.at))
+    reasons: dict[int, str] = {}
+    with logged_together():
+        for move in moves:
+            old, new = units.get(move.old_branch_id), units[move.stay.unit_id]
+            log_transfer(move.member, old, new, since=move.stay.since, basis=confirmed.basis, by=confirmed.by)
+            for stay in move.group_stays:
+                log_new_fact(move.member, stay, units[stay.unit_id], by=confirmed.by)
+            reasons |= {fact.id: transfer_reason(new.name) for fact in move.ended_facts}
+    return reasons
