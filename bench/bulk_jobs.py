@@ -15,7 +15,6 @@ from openpyxl import Workbook
 from sqlalchemy import delete, select, update
 from werkzeug.test import TestResponse
 
-from bench.bulk import add
 from bench.data import name_of
 from bench.rounds import bring_in_judges, open_places, planned_round
 from tests.imports.staged import post_file, read, uploaded
@@ -42,8 +41,9 @@ from xiqiao.jobs.worker import run_next_job
 from xiqiao.members.facts import FactKind
 from xiqiao.members.importing.matches import MOVE, WHETHER_MOVED
 from xiqiao.members.models import PRESENT, Fact, Member
+from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.models import Unit, UnitKind
-from xiqiao.organisation.queries import branches
+from xiqiao.organisation.queries import branches, town
 
 Steps = Generator[tuple[str, Callable[[], object]], None, None]
 
@@ -189,6 +189,20 @@ def groups(app: Intranet, size: int) -> Steps:
     yield "  its undo", _undo(clerk)
 
 
+def waivers(app: Intranet, size: int) -> Steps:
+    with app.app_context():
+        town_id, branch_ids = town().id, [branch.id for branch in db.session.scalars(branches().limit(size))]
+    office, path = _signed_in(app), f"/duties/{town_id}/party_day/{today().year}/{today().month}"
+    yield "waivers, all ticked", _post(office, path, chosen=branch_ids, reason="防汛")
+
+
+def slips(app: Intranet, size: int) -> Steps:
+    """Open the accounts of the secretaries who have none, and print their slips."""
+    office, path = _signed_in(app, "axi"), "/accounts/new/secretaries"
+    member_ids = [box["value"] for box in office.open(path).document.all("input") if box.get("name") == "members"]
+    yield "accounts with their slips", _post(office, path, 200, members=member_ids[:size])
+
+
 def minutes(app: Intranet, size: int) -> Steps:
     text = "\n".join(f"{name}因病请假。" for name in islice(cycle(("罗耀祥", "李丽华", "黄国权")), size // 9))
     with app.app_context():
@@ -207,11 +221,8 @@ def stations(app: Intranet, size: int) -> Steps:
     """Begin a round with 系统数据 whose stations lie in different units, and paste figures for them."""
     with app.app_context():
         office, village = account("zhou"), unit("樵东村")
-        first_id = max(db.session.scalars(select(Unit.id))) + 1
-        like = db.session.execute(select(Unit.__table__).filter_by(id=unit("东一").id)).mappings().one()
-        new_ids = range(first_id, first_id + size)
-        names = ({"id": key, "name": f"第{key}党支部", "short_name": f"第{key}"} for key in new_ids)
-        add(Unit, ({**like, **name, "path": f"{village.path}{name['id']}/"} for name in names))
+        names = (f"第{number}党支部" for number in range(size))
+        units = [create_unit(unit("东一").kind, name, name, village) for name in names]
         lines = [
             DraftLine(
                 "1",
@@ -232,6 +243,9 @@ def stations(app: Intranet, size: int) -> Steps:
         ]
         rubric = make_rubric(Category.STATION, "测速", lines, source="测速用", by=office, at=now())
         places = open_places(size)
+        for place, own_unit in zip(places, units, strict=True):
+            place.unit = own_unit
+        db.session.flush()
         round_ = planned_round("测速", rubric, bring_in_judges()[:7], places)
         rows = [f"{place.name}\t8" for place in places]
         round_id = round_.id
@@ -300,6 +314,8 @@ JOBS = {
     "chain": Job(chain, 200),
     "cards": Job(cards, 100),
     "groups": Job(groups, 10),
+    "waivers": Job(waivers, 30),
+    "slips": Job(slips, 10),
     "minutes": Job(minutes, 1000),
     "stations": Job(stations, 100),
     "sheet": Job(long_sheet, 2001),

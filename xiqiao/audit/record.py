@@ -86,7 +86,7 @@ def record_access(act: str, *, by: Person | None, about: Reference | None = None
 def record_elsewhere(act: str, connection: Connection, **facts: Any) -> None:
     """Append an entry of the system to the log of another database. The log's columns have never changed."""
     with Session(connection) as session:
-        _append(session, act, [facts], shared_columns=_shared_columns(None, None, NOTHING))
+        _append(session, [_entry(act, facts, _shared_columns(None, None, NOTHING))])
 
 
 def _shared_columns(by: Person | None, about: Any, unit_path: str) -> dict[str, Any]:

@@ -55,6 +55,7 @@ def waive_duties(duties: Collection[Duty], reason: str, *, by: Person, at: datet
     """Waive these duties (免计) and return their number. Raises RuleBroken unless each one is still lacking."""
     if not duties:
         raise RuleBroken("没有勾选会议，或者勾选的已经有了记录。")
+    names = kind_names()
     for duty in duties:
         if duty.why_not:
             raise RuleBroken(f"这一项本来就不计：{duty.why_not}")
@@ -65,9 +66,7 @@ def waive_duties(duties: Collection[Duty], reason: str, *, by: Person, at: datet
             Waiver(unit_id=unit_id, kind_key=kind_key, period_since=since, reason=reason, at=at, by_name=by.name)
         )
         unit = db.session.get_one(Unit, unit_id)
-        audit_log(
-            "duty.waived", by=by, about=unit, period=duty.period.label, kind=kind_names()[kind_key], reason=reason
-        )
+        audit_log("duty.waived", by=by, about=unit, period=duty.period.label, kind=names[kind_key], reason=reason)
     return len(duties)
 
 

@@ -34,7 +34,7 @@ def why_not_move(facts: Sequence[Fact], since: date) -> str:
     return ""
 
 
-class Move:
+class RosterMove:
     """Transfer of a detached member, checked and prepared in memory by the rules of the pages 转接 and 编入.
 
     The branch and the 党小组 may have temporary ids. Raises RuleBroken if the transfer is refused.
@@ -61,7 +61,7 @@ class Move:
             raise RuleBroken(f"{member.name}：{error.sentence}没有导入任何内容。") from error
 
 
-def finish_moves(moves: Sequence[Move], stored_ids: Mapping[int, int], confirmed: Confirmed) -> dict[int, str]:
+def finish_moves(moves: Sequence[RosterMove], stored_ids: Mapping[int, int], confirmed: Confirmed) -> dict[int, str]:
     """Check the units of the transfers, which exist by now, and log them. Return why each ended fact ends, by id."""
     units: dict[int | None, Unit] = {unit.id: unit for unit in db.session.scalars(select(Unit))} if moves else {}
     stays = [stay for move in moves for stay in (move.stay, *move.group_stays)]
