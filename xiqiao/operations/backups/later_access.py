@@ -86,10 +86,14 @@ def read_access(connection: Connection) -> AccessState:
     tables = set(inspect(connection).get_table_names())
     for name in tables & {"unit", "member", *(kind.table for kind in KINDS)}:
         rows[name] = {row["id"]: dict(row) for row in connection.execute(select(_table(name, connection))).mappings()}
+    # The oldest schemas keep no counters on SQLite.
+    has_counters = connection.dialect.name != "sqlite" or inspect(connection).has_table("sqlite_sequence")
     entries = select(LOG.c.seq, LOG.c.at, LOG.c.hash).limit(1)
     return AccessState(
         rows,
-        last_ids={name: last_id(_table(name, connection), connection) for name in tables & set(PRINTED)},
+        last_ids={
+            name: last_id(_table(name, connection), connection) for name in tables & set(PRINTED) if has_counters
+        },
         first_entry=dict(connection.execute(entries.order_by(LOG.c.seq)).mappings().one()),
         last_entry=dict(connection.execute(entries.order_by(LOG.c.seq.desc())).mappings().one()),
     )
