@@ -9,6 +9,9 @@ from sqlalchemy import select
 from tests.appraisal.results.helpers import MINUTE, adjusted, amended
 from tests.appraisal.rounds.helpers import loaded, loaded_station, office, place_of
 from tests.appraisal.stars.changing import EVENTS, STATION, WEEKS, confirm, prepare, register, round_after, sign
+from tests.imports.books import book
+from tests.imports.staged import reasons, taken_in
+from tests.support.batches import actions
 from tests.support.cast import person
 from xiqiao.appraisal.models import ChangeKind, StationStep
 from xiqiao.appraisal.results.models import AdjustmentKind, AnnouncedStar
@@ -21,6 +24,7 @@ from xiqiao.appraisal.stars.queries import star_records
 from xiqiao.appraisal.stars.selections import selected_stars
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.imports.importers import Action
 from xiqiao.operations.schema import MIGRATIONS
 from xiqiao.resources.models import PlaceKind
 
@@ -120,6 +124,12 @@ def test_place_keeps_its_kind_until_its_star_is_removed(in_db, lin):
     assert "请先由党建办登记“摘牌”" in lin.fill_in(edit, kind=PlaceKind.MEETING_ROOM.value, status=422)
     in_db(EVENTS["摘牌"])
     lin.fill_in(edit, kind=PlaceKind.MEETING_ROOM.value)
+
+
+def test_import_cannot_change_the_kind_of_a_place_with_a_star(context):
+    round_after()
+    batch = taken_in(book([["阵地名称", "类型", "所属村"], ["东一服务站", "会议室", "东一"]]), "阵地.xlsx", "places")
+    assert (actions(batch), "请先由党建办登记“摘牌”" in reasons(batch)) == ([Action.CONFLICT], True)
 
 
 def test_place_that_became_a_meeting_room_earlier_does_not_count_and_can_change_back(in_db, lin):
