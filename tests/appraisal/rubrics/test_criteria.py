@@ -66,7 +66,7 @@ def test_deduction_step_and_cap_are_read_from_the_criteria(most, text, per, cap)
         (4, "走访有回应，每人次 0.5 封顶 4", K.COUNT, "每次 0.5，最多 4"),
         (15, "现场访问10人，满意1人得1.5分", K.COUNT, "每次 1.5，最多 15"),
         (4, "未做到不得分", K.YESNO, "做到 4，没做到 0"),
-        (6, "随机访谈20人，满意0.3/人", K.SURVEY, "问 20 人，每人：满意 0.3 分、不满意 0 分"),
+        (6, "随机访谈20人，满意0.3/人", K.SURVEY, "问 20 人，每人：满意 0.3 分"),
     ],
 )
 def test_marking_method_is_read_from_the_criteria(most, text, kind, words):
@@ -106,13 +106,13 @@ def test_unclear_criteria_give_a_question_with_proposed_answers(text, kind, aske
 @pytest.mark.parametrize(
     ("text", "answers"),
     [
-        ("满意1分/人", "满意=1、不满意=0"),
-        ("了解1分/人", "了解=1、其他=0"),
+        ("满意1分/人", "满意=1"),
+        ("了解1分/人", "了解=1"),
         ("知道1分/人，不知道0分/人", "知道=1、不知道=0"),
         ("了解1分/人，不了解0分/人", "了解=1、不了解=0"),
     ],
 )
-def test_survey_scale_always_has_a_zero_point_answer(text, answers):
+def test_survey_has_only_the_answers_that_its_criteria_name(text, answers):
     assert answers_text(read_wording(f"随机访5人，{text}", Decimal(5)).scale.answers) == answers
 
 

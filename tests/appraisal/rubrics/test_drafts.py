@@ -159,8 +159,10 @@ class TestAVersion:
 
 
 def test_default_answers_of_an_earlier_release_become_no_limit():
-    def limits(answers):
+    def limits(answers, text=""):
         scale = Scale(Decimal(6), people=10, answers=answers_from(answers))
-        return DraftLine("1", "甲", "满意度", IndicatorKind.SURVEY, scale).with_known_limits.scale.limits
+        return DraftLine("1", "甲", "满意度", IndicatorKind.SURVEY, scale, text=text).with_known_limits.scale.limits
 
     assert [limits("满意=0.6、基本满意=0.3、不满意=0"), limits("满意=0.6、不满意=0")] == [set(), {"answers"}]
+    stated = "访10人，满意0.6/人"
+    assert [limits("满意=0.6、不满意=0", stated), limits("满意=0.6、一般=0.2", stated)] == [set(), {"answers"}]

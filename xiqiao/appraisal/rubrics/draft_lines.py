@@ -142,10 +142,11 @@ class DraftLine:
             if getattr(self.scale, name) not in (getattr(reading.scale, name), None, (), PROPOSED_TIERS)
         )
         defaults = {"step"} if self.scale.step == PROPOSED_STEP else set()
-        # Those releases gave these answers to a survey that named none.
+        # Those releases gave these answers to a survey that named none, and added one without points to any other.
         share = self.scale.most / (self.scale.people or 1)
         answers = [(answer.label, answer.points) for answer in self.scale.answers]
-        if answers == [("满意", share), ("基本满意", share / 2), ("不满意", 0)]:
+        is_added = self.scale.answers[:-1] == reading.scale.answers and answers and not answers[-1][1]
+        if is_added or answers == [("满意", share), ("基本满意", share / 2), ("不满意", 0)]:
             defaults.add("answers")
         return replace(self, scale=replace(self.scale, limits=limits - defaults))
 
