@@ -27,8 +27,8 @@ def _is_rate(indicator: Indicator) -> bool:
 
 
 def takes_one_tap(indicator: Indicator) -> bool:
-    """Return whether every mark is a button, and needs no reason."""
-    return indicator.kind in (IndicatorKind.TIER, IndicatorKind.MANUAL) and not _is_rate(indicator)
+    """Return whether every mark is a button, and a visitor needs no reason or figures to choose one."""
+    return indicator.kind in (IndicatorKind.TIER, IndicatorKind.MANUAL) and indicator.way != "系统数据"
 
 
 class Marker:
