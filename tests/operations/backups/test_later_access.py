@@ -9,8 +9,8 @@ from flask_migrate import downgrade
 from sqlalchemy import select, text
 from sqlalchemy.engine import make_url
 
-from tests.accounts.access import disable, end_role, grant_of
-from tests.appraisal.rounds.helpers import scoring
+from tests.accounts.access import disable, end_role, give, grant_of
+from tests.appraisal.rounds.helpers import loaded, scoring
 from tests.organisation.helpers import end
 from tests.support import engines
 from tests.support.cast import account, member, one, unit
@@ -21,10 +21,12 @@ from xiqiao.accounts.cards.actions import card_of, issue_card
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.accounts.grants.essential_roles import vacancies
 from xiqiao.accounts.grants.queries import grants_of
-from xiqiao.accounts.models import ActivationSlip
+from xiqiao.accounts.models import ActivationSlip, Grant
 from xiqiao.accounts.sign_in.authentication import set_password
 from xiqiao.accounts.sign_in.passwords import is_right_password
+from xiqiao.appraisal.models import Judge
 from xiqiao.appraisal.panel import slips
+from xiqiao.appraisal.panel.actions import dismiss_judge
 from xiqiao.appraisal.panel.models import JudgeSlip
 from xiqiao.audit.queries import first_error
 from xiqiao.calendar.feeds.actions import feed_by_code, make_feed, revoke_feeds
@@ -92,12 +94,15 @@ def test_revoked_access_stays_revoked_and_the_rest_stays_valid(run, in_db, visit
         issue_slip(account("hebo"), by=None, at=now())
         slip = one(JudgeSlip, judge_id=guest_id)
         slip.void_at, slip.void_reason = now(), "丢了"
+        round_ = loaded(1)
+        (guest,) = (judge for judge in round_.judges if judge.id == guest_id)
+        dismiss_judge(guest, "调离", by=account("lin"), at=now())
     for _ in range(2):
         output = restored(run, backup)
         for words in ("动态口令：", "feng", "liang", "账号：mai", "授权：jie（", "个人卡：1 个", "--void-password"):
             assert words in output
         assert "例外" not in output
-        assert "读不到" not in output
+        assert "无从知道" not in output
         with in_db:
             assert is_right_password(account("feng").password_hash, LATER)
             assert (account("liang").totp_secret, account("mai").is_active) == ("A" * 32, False)
@@ -105,6 +110,7 @@ def test_revoked_access_stays_revoked_and_the_rest_stays_valid(run, in_db, visit
             assert [bool(feed_by_code(code)) for code in feeds] == [False, True]
             assert one(ActivationSlip, account_id=account("hebo").id).is_void
             assert one(JudgeSlip, judge_id=guest_id).void_reason == "丢了"
+            assert (one(Judge, id=guest_id).is_active, "退出的评委：外请" in output) == (False, True)
             new_card("冯月好")
             assert [bool(card_of(code)) for code in (revoked_card, kept_card, later_card)] == [False, True, False]
             assert first_error() is None
@@ -147,6 +153,27 @@ def test_lost_database_is_stood_in_for_by_the_newest_backup(run, app, in_db, set
     output = restored(run, backup)
     assert ("停用的账号：mai" in output, "以后的数据" in output) == (True, True)
     assert not in_db(lambda: account("mai").is_active)
+
+
+def test_restore_after_that_of_an_earlier_backup_says_what_is_unknown(run, in_db):
+    earlier = in_db(create_backup)
+    in_db(lambda: new_card("何炳坤"))
+    later = in_db(create_backup)
+    in_db(lambda: disable("mai"))
+    assert "无从知道" not in restored(run, earlier)
+    output = restored(run, later)
+    assert ("停用的账号：mai" in output, "恢复过另一份备份" in output) == (True, True)
+
+
+def test_suspension_outlasts_a_rollback_and_waits_for_its_decision(run, app, in_db):
+    suspended_id = in_db(lambda: give("jie", Role.INSPECTOR, "樵东村").id)
+    with app.app_context():
+        downgrade(directory=str(MIGRATIONS), revision="0126")
+        backup = create_backup()
+    assert run("upgrade")[0] == 0
+    assert "终止的授权：jie" in restored(run, backup)
+    assert run("upgrade")[0] == 0
+    assert in_db(lambda: one(Grant, is_suspended=True).id) == suspended_id
 
 
 def test_ids_of_printed_codes_are_not_given_again(run, app, in_db, settings, monkeypatch):

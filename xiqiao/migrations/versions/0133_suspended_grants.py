@@ -15,6 +15,14 @@ depends_on = None
 
 def upgrade():
     op.add_column('role_grant', sa.Column('is_suspended', sa.Boolean(), nullable=False, server_default=sa.false()))
+    # A restore of an earlier schema carries over only the end of a suspended grant.
+    op.execute("""
+        UPDATE role_grant SET is_suspended = true
+        WHERE ended_reason = '超出所写的单位，升级时暂停' AND delegated_from_id IS NULL AND NOT EXISTS (
+            SELECT 1 FROM role_grant AS other
+            WHERE other.account_id = role_grant.account_id AND other.role = role_grant.role AND other.ended_at IS NULL
+        )
+    """)
 
 
 def downgrade():

@@ -48,6 +48,7 @@ KINDS = (
     AccessKind("停用的日历订阅", "feed", "nonce", ("revoked_at",)),
     AccessKind("用过的激活条", "activation_slip", "digest", ("used_at",)),
     AccessKind("作废的激活条", "activation_slip", "digest", ("is_void",)),
+    AccessKind("退出的评委", "judge", "account_id", ("left_at", "left_reason")),
     AccessKind("作废的评委条", "judge_slip", "nonce", ("void_at", "void_reason")),
     AccessKind("关闭的传照片二维码", "meeting_phone_upload", "nonce", ("closed_at", "closed_because")),
 )
@@ -65,6 +66,11 @@ class AccessState:
     last_ids: dict[str, int]
     first_entry: Values
     last_entry: Values
+
+    def is_in_log(self, connection: Connection) -> bool:
+        """Return whether that database has this state's last entry. It has not if an earlier backup was restored."""
+        stored_hash = connection.scalar(select(LOG.c.hash).filter_by(seq=self.last_entry["seq"]))
+        return bool(stored_hash == self.last_entry["hash"])
 
     def follows(self, earlier: "AccessState") -> bool:
         """Return whether this is a later state of the same installation. Either sign will do: clocks may be wrong."""
@@ -178,13 +184,13 @@ def _has_own_password(account: Values) -> bool:
 
 
 def _texts(changes: list[AccessChange], earlier: AccessState) -> Iterator[str]:
-    """Name the changed accounts and roles, and count the codes."""
+    """Name the changed accounts, roles and judges, and count the codes."""
     for kind in KINDS:
         rows = [change.row for change in changes if change.kind is kind]
         if kind is GRANTS:
             accounts = earlier.rows["account"]
             names = [f"{accounts[row['account_id']]['login']}（{Role(row['role']).label}）" for row in rows]
         else:
-            names = [row["login"] for row in rows if "login" in row]
+            names = [name for row in rows if (name := row.get("login", row.get("name")))]
         if rows:
             yield f"{kind.label}：{'、'.join(names) or f'{len(rows)} 个'}"

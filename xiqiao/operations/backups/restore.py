@@ -36,6 +36,9 @@ from xiqiao.operations.settings import settings
 LEAST_SKIPPED_IDS = 10_000
 #: Errors of a database that is missing, empty or damaged.
 _UNREADABLE = (BackupError, SQLAlchemyError, ValueError, *ERRORS)
+_AFTER_EARLIER_BACKUP = (
+    "注意：在这以前恢复过另一份备份。那一份里还没有的账号、授权、卡和条，后来改过或收回的无从知道，请再办一次。"
+)
 
 
 class DamagedAttachments(BackupError):
@@ -123,11 +126,11 @@ def restore(backup: Backup, report: Callable[[str], None] = lambda sentence: Non
 
 
 def _later_access(backup: Backup, earlier: AccessState) -> tuple[AccessState, str]:
-    """Return the latest access that can be read, and a sentence about what is unknown unless it is the present one."""
+    """Return the latest access that can be read, and a sentence about what is unknown, if anything is."""
     if not settings().is_sqlite or settings().sqlite_path.exists():  # opening it would create it
         with suppress(*_UNREADABLE), live_connection() as connection:
             if (present := read_access(connection)).follows(earlier):
-                return present, ""
+                return present, "" if earlier.is_in_log(connection) else _AFTER_EARLIER_BACKUP
     latest = earlier
     for newer in (other for other in list_backups() if other.made_at > backup.made_at):
         with suppress(*_UNREADABLE), checked_database(newer) as copy, copy.connect() as connection:
