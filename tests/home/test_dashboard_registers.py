@@ -136,7 +136,7 @@ DASHBOARDS = (
     (lambda: grants("ashen", since=ENDS), {"aan": [NO_AUDIT, CHEN]}),
     (worker_with_a_failed_job, {"axi": ["0 1 个后台任务失败；读取导入文件 /system"]}),
     (lambda: (grants("feng", until=ENDS), grants("mai", until=soon(9))), {
-        "aan": [CHEN, "9 2 项授权两周内到期；请确认是否续期 /grants/review"],
+        "aan": [CHEN, "9 2 项授权两周内到期；请确认是否续期 /accounts/15"],
         "feng": ["14 您的“支部文书”权限即将到期；需要继续的，请联系安全管理员 /me"],
     }),
     (lambda: grants("feng", until=soon(15)), {"aan": [CHEN], "feng": []}),

@@ -17,7 +17,7 @@ from xiqiao.accounts.queries import STATES, awaits_role
 from xiqiao.audit.queries import head
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
-from xiqiao.core.dashboard import TodoItem, TodoSource, administration_todo
+from xiqiao.core.dashboard import TodoItem, TodoSource, administration_todo, folded
 from xiqiao.core.db import count_where, db, is_true
 from xiqiao.core.display.formatting import first_five, one_or_many
 from xiqiao.core.roles import ADMINISTRATORS, OFFICE, TOWN_WIDE, Role
@@ -95,11 +95,14 @@ def _grant_lines(_account: Account) -> Iterator[TodoItem]:
         title = f"{first_five(list(names.values()))}的授权超出所写的单位"
         detail = town_wording("实际对全镇有效，请终止；仍要用的，先重新授权，单位选“按角色”")
         yield administration_todo(title, detail=detail, action="复核授权", url=url, due=today())
-    if expiring := expiring_grants(today(), today() + ROLE_ENDS_WITHIN):
-        first_end = min(grant.until for grant in expiring if grant.until)
-        yield administration_todo(
-            f"{len(expiring)} 项授权两周内到期", detail="请确认是否续期", action="复核授权", url=url, due=first_end
-        )
+    expiring = expiring_grants(today(), today() + ROLE_ENDS_WITHIN)
+    yield from folded(list(map(_expiry_line, expiring)), "{} 项授权两周内到期", "请确认是否续期")
+
+
+def _expiry_line(grant: Grant) -> TodoItem:
+    title = f"{grant.account.name}的授权即将到期"
+    url = url_for("account.show", account_id=grant.account_id)
+    return administration_todo(title, detail=grant.title, action="复核授权", url=url, due=grant.until)
 
 
 def _suspension_lines(_account: Account) -> Iterator[TodoItem]:

@@ -9,7 +9,7 @@ from sqlalchemy.orm import joinedload
 
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
-from xiqiao.core.dashboard import TodoItem, TodoSource, organisation_todo
+from xiqiao.core.dashboard import TodoItem, TodoSource, folded, organisation_todo
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import BRANCH
@@ -37,9 +37,10 @@ def _probation_items(person: Person) -> Iterator[TodoItem]:
 
 
 def _arrival_items(person: Person) -> Iterator[TodoItem]:
-    if names := [member.name for member, *_ in db.session.execute(recent_arrivals(person, today()))]:
-        title = f"{len(names)} 名党员从别的支部转入"
-        yield organisation_todo(title, first_five(names), action="查看名单", url=url_for("lists.transfers"))
+    members = dict.fromkeys(db.session.scalars(recent_arrivals(person, today())))  # one may have come twice
+    url = url_for("lists.transfers")
+    items = [organisation_todo(f"{member.name}从别的支部转入", "", action="查看", url=url) for member in members]
+    yield from folded(items, "{} 名党员从别的支部转入", first_five(member.name for member in members))
 
 
 def _posts_of_former_members(person: Person, on: date) -> Select[Post]:

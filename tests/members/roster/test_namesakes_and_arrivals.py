@@ -121,7 +121,7 @@ def test_both_clerks_see_a_transfer_and_the_receiving_one_is_told(visitor, in_db
     in_db(lambda: transfer(member("区文杰"), "东一"))
     in_db(lambda: transfer(member("黄国权"), "东二"))
     feng = visitor("feng")
-    assert feng.open("/").words.count("1 名党员从别的支部转入 区文杰") == 1
+    assert feng.open("/").words.count("区文杰从别的支部转入") == 1
     east, other = in_db(lambda: (unit("东一").name, unit("东二").name))
     assert f"黄国权 {day(today())} {east} {other}" in feng.open("/lists/transfers").words
     assert "黄国权" not in visitor("jie").open("/lists/transfers")
