@@ -33,7 +33,7 @@ from xiqiao.calendar.events.halls import own_halls
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.guides.actions import guide_of
 from xiqiao.calendar.guides.year_topics import own_topics
-from xiqiao.calendar.models import Audience, Event
+from xiqiao.calendar.models import Audience, Event, EventState, SignUp
 from xiqiao.calendar.series.actions import plan_series
 from xiqiao.calendar.settings import REPLIES_SHOWN
 from xiqiao.calendar.viewers import viewer_of_member
@@ -171,6 +171,55 @@ def test_series_replaces_the_imported_days_that_it_repeats(draw_series):
     plan_series(series, by=account("lin"), at=now(), today=FIRST_QUARTER["on"])
     assert (guide_of(YEAR, 1).topic, [event.own_topic for event in events_of(series)]) == ("迎新春", ["", "读书", ""])
     assert db.session.scalars(select(Event.day).where(Event.batch_id.is_not(None))).all() == [date(YEAR, 3, 20)]
+
+
+def test_series_loses_nothing_of_the_imported_days(draw_series):
+    db.session.execute(update(Series).values(until=ago(1)))
+    lines = (
+        f"{YEAR}年主题党日计划",
+        "日期,活动主题,地点,联系人,联系电话,承办单位",
+        "1月5日 9:00-11:00,迎新春,文化中心,陈一,,",
+        "2月5日,读书,书院,,0757-86800000,东一",
+        "3月5日,植树,,,,樵东村",
+    )
+    confirmed(plan_of_office("\n".join(lines)))
+    days = {"since": FIRST_QUARTER["since"], "until": FIRST_QUARTER["until"]}
+    plan_series(draw_series("西樵镇", units=["东一"], **days), by=account("lin"), at=now(), today=FIRST_QUARTER["on"])
+    imported = select(Event.day).where(Event.batch_id.is_not(None)).order_by(Event.day)
+    assert [day.month for day in db.session.scalars(imported)] == [1, 2, 3]
+    series = draw_series("西樵镇", units=["东二"], **days)
+    series.is_for_all_branches = True
+    plan_series(series, by=account("lin"), at=now(), today=FIRST_QUARTER["on"])
+    assert [day.month for day in db.session.scalars(imported)] == [2]
+    assert guide_of(YEAR, 1).acts == "原计划时间：09:00–11:00\n原计划地点：文化中心\n联系人：陈一"
+
+
+@pytest.mark.both_engines
+def test_branch_has_one_party_day_a_month_after_a_merger_of_branches_until_it_is_undone(repeat, visitor):
+    def days():
+        run_jobs()
+        coming = select(Event.unit_id, Event.nominal).where(Event.title == "党日", Event.state != EventState.CANCELLED)
+        return {(unit_id, day.day) for unit_id, day in db.session.execute(coming)}
+
+    for name, day in (("东一", 12), ("东二", 18)):
+        repeat(name, rhythm=RepeatRule(Repeat.MONTHLY_DAY, day=day), since=soon(2), on=today(), title="党日")
+    before, lin = days(), visitor("lin")
+    values = {"successor_id": unit("东一").id, "on": today(), "basis": "批复"}
+    path = f"/units/{unit('东二').id}"
+    lin.fill_in(f"{path}/end", **values)
+    assert days() == {(unit("东一").id, 12)}
+    assert db.session.scalars(select(Series.until).filter_by(title="党日").order_by(Series.id)).all() == [None, today()]
+    lin.fill_in(path, f"{path}/end/withdrawal")
+    assert days() == before
+
+
+def test_name_typed_for_a_sign_up_means_the_namesake_who_may_sign_up(visitor):
+    people.enrol("罗耀祥", short="西一", birth="1999-01")
+    key = activity().id
+    visitor("feng").fill_in(f"/calendar/events/{key}/replies", f"/calendar/events/{key}/sign-ups", names="罗耀祥")
+    assert db.session.scalars(select(Member.branch_id).join(SignUp).where(SignUp.event_id == key)).all() == [
+        unit("东一").id
+    ]
 
 
 @pytest.mark.both_engines

@@ -1,5 +1,6 @@
 """A 街道 that begins on 5 January enters last year's minutes and submits that year's 手册, by the manuals alone."""
 
+import re
 from datetime import datetime
 
 import pytest
@@ -78,3 +79,22 @@ def test_town_that_begins_in_january_submits_last_years_yearbook(town):
     assert all(name in clerk.text for name in FIRST_NAMES)
     for meeting in (COMMITTEE, meetings.LECTURE):
         assert clerk.row(meeting.day).split()[-3:] == [*map(str, meeting.counts), SECRETARY]
+
+
+def test_first_pages_lead_from_an_imported_plan_to_februarys_party_day_on_a_phone(town):
+    operations.install(town)
+    office = town.signed_in("dangjian")
+    assert "安排每月的主题党日" in office.text
+    setup.enter_town(town)
+    operations.open_to_phones(town)
+    setup.open_accounts(town)
+
+    office = town.signed_in("dangjian")
+    office.click("日程", "年", "导入计划")
+    setup.preview(office, "计划.csv", f"{YEAR + 1}年主题党日计划\n月份,活动主题\n2月,新春走访".encode())
+    office.click("导入", "更多", "建档进度", "安排每月的主题党日")
+    office.fill("开始", "14:30")
+    office.click("预览日期", "确认日期并保存")
+    town.work()
+    card = town.scan(setup.print_cards(town), near=material.CARD_HOLDER).text
+    assert len(re.findall("主题党日：新春走访 .*?河湾东党群服务站", card)) == card.count("2月14日 周日") == 1

@@ -129,6 +129,7 @@ def test_organiser_can_submit_an_artwork_on_behalf_of_its_author(visitor):
     feng.open(f"{EVENT}/artworks/1/file", status=404)
 
 
+@pytest.mark.both_engines
 def test_call_for_artworks_is_listed_only_if_its_event_is_published_and_visible(person):
     event, draft = published(artworks_until=today()), plan_event(drawn_up(artworks_until=today()))
     closed = published("西一", artworks_until=today(), **invited("谭永福"))

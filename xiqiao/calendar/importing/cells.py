@@ -14,8 +14,6 @@ MEETING = (
     r"|党小组会(议)?|党课|主题党日(活动)?|组织生活会|民主(生活会|评议(党员)?)|三会一课"  # the rest of 组织生活
     r"|志愿服务(活动)?|理论学习|集中学习|中心组学习)"  # volunteering and study
 )
-#: Title of a party day that names no theme. 志愿服务 and 组织生活会 may be themes.
-BARE_PARTY_DAY = re.compile(r"(\d+月份?)?(召开|开展|组织)?主题党日(活动)?")
 #: Number before each of several items in a cell: 1., 2、, （一）, ①. It does not match in 3.5公里, 第2次 or 庆七一、.
 NUMBERING = re.compile(
     r"(?<![\d.])"  # not within a number

@@ -1,19 +1,21 @@
 """Party days of a plan that was imported before their series. The series takes their themes, and replaces them."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import date, datetime
 
 from sqlalchemy import select
 
 from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.recurrence import Occurrence
+from xiqiao.calendar.days.texts import time_text
 from xiqiao.calendar.events.dependants import is_in_use
 from xiqiao.calendar.events.series import Series
-from xiqiao.calendar.events.topics import is_said, topics_text
+from xiqiao.calendar.events.topics import BARE_PARTY_DAY, is_said, topics_text
 from xiqiao.calendar.guides.actions import guide_of, publish_guide, save_guide
-from xiqiao.calendar.models import OPEN_STATES, PARTY_DAY, Audience, Event, EventState, Layer
+from xiqiao.calendar.models import OPEN_STATES, PARTY_DAY, Audience, Event, EventState, Layer, Part
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.core.authority import Person
+from xiqiao.core.clock import at_minute
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import shortened
 from xiqiao.organisation.queries import ids_inside
@@ -36,7 +38,7 @@ def replace_imported_days(series: Series, dates: Sequence[Occurrence], *, by: Pe
     )
     for twin in db.session.scalars(imported.options(*WHOLE_EVENTS).order_by(Event.id)).unique().all():
         nominal = next((row.nominal for row in dates if _is_same_day(twin, row)), None)
-        if nominal and not twin.co_holders and _hand_over(twin, series, nominal, by=by, at=at):
+        if nominal and _can_replace(series, twin) and _hand_over(twin, series, nominal, by=by, at=at):
             audit_log("event.discarded", by=by, about=twin)
             db.session.delete(twin)
 
@@ -47,18 +49,43 @@ def _is_same_day(twin: Event, occurrence: Occurrence) -> bool:
     return twin.day == twin.last_day in (occurrence.nominal, occurrence.actual.day)
 
 
+def _can_replace(series: Series, twin: Event) -> bool:
+    """Return whether the series reaches all people of an imported day, which has nothing that `_hand_over` omits."""
+    extras = twin.co_holders, twin.lecturer_id, twin.route_id, twin.artworks_until, twin.guest
+    return not any((*extras, twin.online, twin.teaching, twin.cost, twin.contact_phone)) and all(
+        unit in series.units or (series.is_for_all_branches and series.unit.contains(unit))
+        for unit in twin.units_as(Part.AUDIENCE)
+    )
+
+
 def _hand_over(twin: Event, series: Series, nominal: date, *, by: Person, at: datetime) -> bool:
     """Give the texts of an imported day to the series' days of the same people. Return whether there are any."""
-    topic = twin.own_topic or ("" if is_said(twin.title, series.title) else twin.title)
-    if twin.layer is Layer.TOWN and not series.is_for_all_branches:
-        return False
+    is_bare = BARE_PARTY_DAY.fullmatch(twin.title) or is_said(twin.title, series.title)
+    title = "" if is_bare else twin.title
+    topic = twin.own_topic or title
+    lines = [twin.content, *_differing_details(twin, series)]
     if twin.layer is Layer.TOWN and topic and guide_of(nominal.year, nominal.month) is None:
-        guide = save_guide(nominal.year, nominal.month, {"topic": topic, "acts": twin.content}, version=None, by=by)
-        publish_guide(guide, by=by, at=at)
+        texts = {"topic": topic, "acts": _joined([title, *lines], beside=topic)}
+        publish_guide(save_guide(nominal.year, nominal.month, texts, version=None, by=by), by=by, at=at)
         return True
-    is_reached = Event.unit_id.in_(ids_inside([series.unit.path if twin.layer is Layer.TOWN else twin.unit.path]))
-    events = db.session.scalars(select(Event).filter_by(series_id=series.id, nominal=nominal).where(is_reached)).all()
+    paths = [series.unit.path] if twin.layer is Layer.TOWN else [unit.path for unit in twin.units_as(Part.AUDIENCE)]
+    of_date = select(Event).filter_by(series_id=series.id, nominal=nominal)
+    events = db.session.scalars(of_date.where(Event.unit_id.in_(ids_inside(paths)))).all()
     for event in events:
         event.own_topic = shortened(topics_text(event.own_topic, topic), 60)
-        event.content = "\n".join(filter(None, dict.fromkeys((event.content, twin.content))))
+        event.content = _joined([event.content, topic, title, *lines], beside=event.own_topic)
     return bool(events)
+
+
+def _differing_details(twin: Event, series: Series) -> Iterator[str]:
+    if not twin.is_whole_day and twin.starts_at != at_minute(twin.day, series.starts_minute):
+        yield f"原计划时间：{time_text(twin)}"
+    if twin.place_label not in ("", series.place_words):
+        yield f"原计划地点：{twin.place_label}"
+    if twin.contact not in ("", series.contact, twin.created_by_name):  # the last is the import's default
+        yield f"联系人：{twin.contact}"
+
+
+def _joined(lines: Sequence[str], beside: str) -> str:
+    """Join the lines, without repeated ones and those that the theme `beside` them contains."""
+    return "\n".join(line for line in dict.fromkeys(lines) if line not in beside)
