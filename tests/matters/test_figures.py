@@ -18,6 +18,7 @@ from tests.matters.telling import (
     taken_up_again,
     undone,
 )
+from tests.organisation.helpers import end
 from tests.support.cast import unit
 from tests.support.days import ago, soon
 from xiqiao.core.clock import today
@@ -55,6 +56,17 @@ def test_on_time_figure_is_the_share_of_due_reports_answered_by_their_deadline()
     before = answered_in_time([village], ago(30), ago(1))
     assert before[village.id][:2] == (0, 2)
     assert answered_in_time([village], ago(1), today())[village.id][:2] == (0, 1)
+
+
+@pytest.mark.both_engines
+def test_overdue_report_counts_for_a_successor_only_in_periods_that_end_after_the_merger():
+    accepted(reported()).due_on = ago(5)
+    villages = [unit("樵东村"), unit("樵西村")]
+    end(unit("东一"), unit("西一"))
+    end(*villages)
+    assert [[*answered_in_time(villages, ago(30), until)] for until in (today(), soon(1))] == [
+        [village.id] for village in villages
+    ]
 
 
 def days_later(matter, days):

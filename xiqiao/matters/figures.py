@@ -8,8 +8,8 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import and_, or_, select, true
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy import ColumnElement, and_, case, or_, select, true
+from sqlalchemy.orm import selectinload
 
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -114,19 +114,27 @@ def complete_decisions(units: Sequence[Unit], since: date, until: date) -> Mappi
     return _unit_figures(units, counted_matters, until)
 
 
+def unit_id_on(on: date) -> ColumnElement[int]:
+    """SQL: the unit whose matter this was on a day, whatever merger came later."""
+    former_ids = select(Unit.id).where(Unit.ended_on >= on).correlate(None)
+    return case((Matter.former_unit_id.in_(former_ids), Matter.former_unit_id), else_=Matter.unit_id)
+
+
 def _in_units(query: Rows, units: Sequence[Unit], on: date, *, with_direct: bool = False) -> Rows:
-    """Restrict a query to the matters of these units and those below, and load their units."""
+    """Restrict a query to the matters of these units and those below."""
     unit_ids = [unit.id for unit in units_inside_on(units, on)]
-    query = query.where(Matter.unit_id.in_(unit_ids), true() if with_direct else Matter.is_direct.is_(False))
-    return query.options(joinedload(Matter.unit)).order_by(Matter.id)
+    query = query.where(unit_id_on(on).in_(unit_ids), true() if with_direct else Matter.is_direct.is_(False))
+    return query.order_by(Matter.id)
 
 
 def _unit_figures(units: Sequence[Unit], matters: Sequence[CountedMatter], on: date) -> Mapping[int, UnitFigure]:
     """Return the figure of each unit by its id. Units without any counted matter are left out."""
     paths = paths_on(on)
+    ids = [counted.matter.id for counted in matters]
+    unit_ids = dict(db.session.execute(select(Matter.id, unit_id_on(on)).where(Matter.id.in_(ids))).all())
     figures = {}
     for unit in units:
-        unit_matters = [counted for counted in matters if paths[counted.matter.unit_id].startswith(paths[unit.id])]
+        unit_matters = [counted for counted in matters if paths[unit_ids[counted.matter.id]].startswith(paths[unit.id])]
         if unit_matters:
             evidence = tuple(f"{counted.matter.code}：{counted.reason}" for counted in unit_matters)
             good = sum(counted.is_good for counted in unit_matters)

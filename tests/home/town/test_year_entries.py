@@ -9,11 +9,13 @@ from openpyxl import load_workbook
 from tests.appraisal.results.helpers import DECIDED, MINUTE, change, concluded, settled
 from tests.appraisal.rounds.helpers import loaded_station
 from tests.matters.telling import LINE, accepted, done, edit, joined, load, rated, reported
+from tests.organisation.helpers import end
 from tests.outreach.telling import arranged, heard, themed
-from tests.support.days import soon
+from tests.support.cast import unit
+from tests.support.days import soon, stop_clock
 from tests.support.log import logged
 from xiqiao.appraisal.models import ChangeKind
-from xiqiao.core.clock import today
+from xiqiao.core.clock import start_of_day, today
 from xiqiao.core.db import db
 from xiqiao.matters.models import MatterOrigin
 from xiqiao.matters.projects.actions import propose
@@ -74,6 +76,19 @@ def test_stars_list_has_only_the_entries_in_force(visitor, context):
         (first.name, str(DECIDED), "摘牌", "无星级", None, "年度复核", MINUTE),
     ]
     assert rows_of(office, "stars", DECIDED.year - 1) == []
+
+
+def test_stars_list_keeps_its_villages_after_a_merger_in_the_next_year(visitor, context, monkeypatch):
+    concluded()
+    change(loaded_station(1), ChangeKind.RECTIFY, deadline=soon(60), minute="")
+    db.session.commit()
+    before = rows_of(visitor("lin"), "stars", DECIDED.year)
+    stop_clock(monkeypatch, start_of_day(date(DECIDED.year + 1, 1, 20)))
+    assert before[0][0] == "樵东村"
+    end(unit("东一"), unit("西一"))
+    end(unit("樵东村"), unit("樵西村"))
+    db.session.commit()
+    assert rows_of(visitor("lin"), "stars", DECIDED.year) == before
 
 
 @pytest.mark.parametrize(("page", "name"), [("/outreach", "outreach"), ("/stars", "stars")])
