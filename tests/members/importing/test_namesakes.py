@@ -12,6 +12,7 @@ from tests.imports.books import book
 from tests.imports.staged import answered_page, confirmed_page, uploaded
 from tests.members.people import enter, transfer
 from tests.support.cast import member, one, unit
+from tests.support.days import ago
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.imports.models import Batch
@@ -165,3 +166,18 @@ def test_corrected_joining_in_a_roster_moves_the_stay_that_began_on_it_until_it_
     assert in_db(lambda: start("黎小东")) == date(YEAR, 2, 15)
     lin.fill_in(f"{path}/roll-back")
     assert in_db(lambda: start("黎小东")) == date(YEAR, 3, 15)
+
+
+def test_roster_that_corrects_joining_and_transfers_moves_the_first_stay_until_it_is_undone(lin, in_db):
+    def stays():
+        facts = select(Fact).filter_by(member_id=member("黎小东").id, kind="affiliation", superseded_at=None)
+        return [(fact.since, fact.until) for fact in db.session.scalars(facts.order_by(Fact.since))]
+
+    confirmed_page(lin, founded(lin, SOUTH[0], f"黎小东 男 1995.03 {YEAR}-03-15 _ 南村党支部"))
+    path = upload(lin, SOUTH[0], f"黎小东 男 1995.03 {YEAR}-02-15 _ 东二")
+    [answers] = questions(in_db, path).values()
+    answered_page(lin, path, unit_0=answers[0])
+    confirmed_page(lin, path)
+    assert in_db(stays) == [(date(YEAR, 2, 15), ago(1)), (today(), None)]
+    lin.fill_in(f"{path}/roll-back")
+    assert in_db(stays) == [(date(YEAR, 3, 15), None)]

@@ -50,7 +50,12 @@ class RosterMove:
             self.group_stays = [Fact(kind=FactKind.GROUP, since=since, unit_id=group_id, basis=GROUP_BASIS)]
         self.new_facts = [self.stay, *self.group_stays]
         try:
-            self.ended_facts = ended_by_transfer(member, facts, self.stay.unit_id, since)
+            self.ended_facts = []
+            for fact in ended_by_transfer(member, facts, self.stay.unit_id, since):
+                if fact.id is None:  # the row has corrected its start too
+                    fact.until = eve(since)
+                else:
+                    self.ended_facts.append(fact)
             for fact in self.ended_facts:
                 for copy in remainder_of(fact, eve(since), by=confirmed.by, at=confirmed.at):
                     copy.replaces_id = fact.id
