@@ -22,6 +22,7 @@ from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, plan_of_clerk,
 from tests.members import people
 from tests.organisation.helpers import end
 from tests.rulebook.rules import set_rule
+from tests.support.actions import publish_event
 from tests.support.batches import confirmed
 from tests.support.cast import account, member, unit
 from tests.support.days import ago, soon
@@ -171,6 +172,19 @@ def test_series_replaces_the_imported_days_that_it_repeats(draw_series):
     plan_series(series, by=account("lin"), at=now(), today=FIRST_QUARTER["on"])
     assert (guide_of(YEAR, 1).topic, [event.own_topic for event in events_of(series)]) == ("迎新春", ["", "读书", ""])
     assert db.session.scalars(select(Event.day).where(Event.batch_id.is_not(None))).all() == [date(YEAR, 3, 20)]
+
+
+def test_series_leaves_an_imported_day_that_has_a_reply(draw_series):
+    db.session.execute(update(Series).values(until=ago(1)))
+    confirmed(plan_of_clerk(f"{YEAR}年主题党日计划\n日期,活动主题\n1月5日 14:30,迎新春\n2月5日 14:30,读书"))
+    imported = select(Event).where(Event.batch_id.is_not(None)).order_by(Event.day)
+    first = loaded(db.session.scalar(imported).id)
+    edit(first, place_words="祠堂", wants_reply=True)
+    publish_event(first)
+    answer(first, "何炳坤")
+    series = draw_series(since=FIRST_QUARTER["since"], until=FIRST_QUARTER["until"])
+    plan_series(series, by=account("lin"), at=now(), today=FIRST_QUARTER["on"])
+    assert db.session.scalars(imported).all() == [first]
 
 
 def test_series_loses_nothing_of_the_imported_days(draw_series):
