@@ -3,8 +3,9 @@
 from datetime import date
 
 import pytest
+from sqlalchemy import select
 
-from tests.meetings.duties.helpers import final
+from tests.meetings.duties.helpers import enable, final
 from tests.meetings.helpers import loaded
 from tests.members.people import enrol, enter
 from tests.support.cast import member, person, unit
@@ -16,9 +17,10 @@ from xiqiao.meetings.attendance.long_absences import long_absences
 from xiqiao.meetings.attendance.models import AbsenceReason, Attendance, Presence
 from xiqiao.meetings.models import MeetingState, Source
 from xiqiao.members.facts import FactKind
-from xiqiao.members.register.affiliations import transfer_member
+from xiqiao.members.register.affiliations import assign_group, transfer_member
 from xiqiao.members.register.queries import visible_members
 from xiqiao.members.rolls import RollStanding
+from xiqiao.organisation.models import Unit
 
 SINCE = later(today(), months=-6)
 BRIEF = {"source": Source.BRIEF, "kept_at": "支部"}
@@ -33,6 +35,7 @@ def mark(meeting, name, presence=Presence.ABSENT, *, is_expected=True, **more):
 
 
 def absent(*names):
+    enable("东一", "东二", on=SINCE)
     meeting = final("东一", ago(30))
     for name in names:
         mark(meeting, name)
@@ -87,6 +90,23 @@ def test_record_that_could_show_her_present_sets_her_apart(
     if presence:
         mark(meeting, "郭美玲", presence)
     assert (listed().get("郭美玲"), listed("zhou").get("郭美玲")) == (for_clerk, for_office)
+
+
+def test_branch_whose_records_here_begin_within_the_six_months_has_no_certain_absentee(context):
+    absent("郭美玲")
+    for enabled_on in (later(SINCE, months=1), None):
+        enable("东一", on=enabled_on)
+        assert listed() == {"郭美玲": ["支部启用本系统以前的记录"]}
+
+
+def test_brief_record_of_a_group_sets_apart_its_members_and_those_who_had_no_group_then(context):
+    first, second = db.session.scalars(select(Unit).filter_by(parent_id=unit("东一").id).order_by(Unit.id).limit(2))
+    stays = {"本组的": (first, 200), "别组的": (second, 200), "后编的": (second, 5)}
+    for name, (group, days_ago) in stays.items():
+        assign_group(group, [enrol(name, short="东一", since=str(ago(300)))], since=ago(days_ago), by=None, at=now())
+    absent(*stays)
+    final("东一", ago(10), "group_meeting", **BRIEF).unit = first
+    assert listed() == {"本组的": [NAMELESS], "别组的": [], "后编的": [NAMELESS]}
 
 
 def test_page_has_last_day_reasons_make_up_and_absence_from_home(visitor, in_db):

@@ -18,8 +18,9 @@ from xiqiao.meetings.attendance.member_year import could_attend
 from xiqiao.meetings.attendance.models import ATTENDED, Attendance, Presence
 from xiqiao.meetings.models import OPEN, SETTLED, Meeting, Sitting, Source
 from xiqiao.meetings.queries import LISTED, visible_meetings, without_void
-from xiqiao.members.facts import ENDED, GUEST_STAYS, FactKind, is_in_force, valid_facts
+from xiqiao.members.facts import ENDED, GUEST_STAYS, FactKind, fact_in_force, is_in_force, valid_facts
 from xiqiao.members.models import PRESENT, Fact, Member, Post
+from xiqiao.organisation.models import UnitKind
 
 Days = tuple[date, date]
 _OPEN = "没有定稿的记录"
@@ -95,6 +96,7 @@ class _DoubtfulRecords:
     """Records that could show one of these members present. Their marks are never read, so none can leak."""
 
     def __init__(self, readable: Select[Meeting], member_ids: Sequence[int], days: Days) -> None:
+        self.first_day = days[0]
         records = without_void(select(Meeting)).where(Meeting.day.between(*days))
         self.readable_ids = set(
             db.session.scalars(readable.with_only_columns(Meeting.id).where(Meeting.day >= days[0]))
@@ -104,7 +106,10 @@ class _DoubtfulRecords:
         self.rolls = grouped_rows((member_id, (key, state)) for member_id, key, state in lines)
         lacks_marks = or_(Meeting.source != Source.HERE, Meeting.state.in_(OPEN))
         unmarked = db.session.scalars(records.where(lacks_marks).options(*LISTED))
-        self.unmarked = grouped_rows((meeting.unit_id, meeting) for meeting in unmarked)
+        self.unmarked = grouped_rows(
+            (meeting.unit.parent_id if meeting.unit.kind is UnitKind.PARTY_GROUP else meeting.unit_id, meeting)
+            for meeting in unmarked
+        )
         # 列席 is free text, and the chair or recorder need not be on the roll.
         columns = Meeting.id, Sitting.observers, Meeting.chair_id, Meeting.recorder_id
         heads = db.session.execute(records.join(Meeting.sitting).with_only_columns(*columns)).all()
@@ -114,8 +119,10 @@ class _DoubtfulRecords:
         self.posts = grouped_rows((post.member_id, post) for post in db.session.scalars(posts))
 
     def doubts(self, member: Member, facts: Sequence[Fact]) -> set[str]:
-        sorts = self._records_of(member, facts)
-        return {sort if key in self.readable_ids else "您看不到的记录" for key, sort in sorts}
+        records = self._records_of(member, facts)
+        sorts = {sort if key in self.readable_ids else "您看不到的记录" for key, sort in records}
+        enabled_on = member.branch and member.branch.enabled_on
+        return sorts if enabled_on and enabled_on <= self.first_day else {*sorts, "支部启用本系统以前的记录"}
 
     def _records_of(self, member: Member, facts: Sequence[Fact]) -> Iterator[tuple[int, str]]:
         """Yield id and sort of each record that could show her present."""
@@ -128,7 +135,10 @@ class _DoubtfulRecords:
         for unit_id in unit_ids | {post.unit_id for post in posts}:
             for meeting in self.unmarked[unit_id]:
                 is_guest = any(visit.unit_id == unit_id and is_in_force(visit, meeting.day) for visit in visits)
-                if is_guest or could_attend(member, meeting, facts, posts):
+                # 编组 is often entered late, so a member without a 党小组 may have been at that of any.
+                is_of_her_groups = meeting.unit_id != unit_id == member.branch_id
+                is_ungrouped = is_of_her_groups and not fact_in_force(valid_facts(facts), FactKind.GROUP, meeting.day)
+                if is_guest or is_ungrouped or could_attend(member, meeting, facts, posts):
                     yield meeting.id, _OPEN if meeting.is_open else "简录或导入的记录"
         name = unspaced(name_alone(member.name))
         for key in (*self.led[member.id], *(key for key, text in self.observers.items() if name in text)):
