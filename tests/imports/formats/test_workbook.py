@@ -10,8 +10,9 @@ from functools import partial
 from unittest.mock import Mock
 
 import pytest
+from openpyxl import Workbook
 
-from tests.imports.books import HE, LISTS, archive, book, on_disk, parts_of, roster, word_file
+from tests.imports.books import HE, LISTS, archive, book, on_disk, parts_of, roster, saved, word_file
 from tests.imports.hostile import FLOODS, flood
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.cells.readers import paragraphs
@@ -271,3 +272,10 @@ def test_word_tables_with_the_same_column_count_are_merged_into_one_sheet(sheets
     ]
     assert (first.merged, first.struck) == ([[1, 1, 1, 2], [2, 1, 2, 2], [5, 1, 5, 2], [6, 1, 7, 1]], [[2, 0], [7, 1]])
     assert (first.name, second.name, second.rows) == ("表1", "表2", [[1, False, ["己"]]])
+
+
+@pytest.mark.parametrize(("value", "is_cut"), [('=IF(B20005="","",1)', False), ("何秀英", True), (0, True)])
+def test_formulas_without_a_result_below_the_last_row_make_no_sheet_too_long(sheets_of, value, is_cut):
+    made = Workbook()
+    made.active["A1"], made.active["A20005"] = "姓名", value
+    assert sheets_of(saved(made))[0].is_cut is is_cut
