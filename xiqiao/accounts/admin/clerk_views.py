@@ -2,7 +2,6 @@
 
 from flask import Blueprint, Response, url_for
 from flask_login import current_user
-from wtforms.validators import Length
 
 from xiqiao.accounts.admin.local_actions import make_clerk
 from xiqiao.accounts.admin.slip_views import MOST_SLIPS, issue_and_show_slips
@@ -19,11 +18,7 @@ bp = Blueprint("clerks", __name__)
 
 
 class OfficersForm(Form):
-    members = TicksField(
-        "给谁授权",
-        [not_blank("请勾选给谁授权。"), Length(max=MOST_SLIPS, message=f"一次最多办 {MOST_SLIPS} 人，请分几次办。")],
-        coerce=int,
-    )
+    members = TicksField("给谁授权", [not_blank("请勾选给谁授权。")], coerce=int, most=MOST_SLIPS)
 
 
 def _may_make_clerk(account: Account | None) -> bool:
