@@ -155,14 +155,44 @@ def test_lost_database_is_stood_in_for_by_the_newest_backup(run, app, in_db, set
     assert not in_db(lambda: account("mai").is_active)
 
 
-def test_restore_after_that_of_an_earlier_backup_says_what_is_unknown(run, in_db):
-    earlier = in_db(create_backup)
+def test_trying_an_older_backup_first_revives_nothing(run, in_db):
+    older = in_db(create_backup)
+    revoked_card, kept_card = in_db(lambda: (new_card("何炳坤"), new_card("麦小苗")))
+    newer = in_db(create_backup)
     in_db(lambda: new_card("何炳坤"))
-    later = in_db(create_backup)
-    in_db(lambda: disable("mai"))
-    assert "无从知道" not in restored(run, earlier)
-    output = restored(run, later)
-    assert ("停用的账号：mai" in output, "恢复过另一份备份" in output) == (True, True)
+    in_db(lambda: set_password(account("feng"), LATER[::-1], act="account.password_changed", at=now()))
+    restored(run, older)
+    in_db(lambda: new_card("冯月好"))  # it gets the id of the revoked card
+    in_db(lambda: set_password(account("feng"), LATER, act="account.password_changed", at=now()))
+    assert "无从知道" not in restored(run, newer)
+    with in_db:
+        assert [bool(card_of(code)) for code in (revoked_card, kept_card)] == [False, True]
+        assert is_right_password(account("feng").password_hash, LATER)
+
+
+def test_deleted_former_database_is_stood_in_for_by_a_later_backup(run, in_db, monkeypatch):
+    older = in_db(create_backup)
+    card = in_db(lambda: new_card("何炳坤"))
+    newer = in_db(create_backup)
+    in_db(lambda: new_card("何炳坤"))
+    in_db(create_backup)
+    restored(run, older)
+    monkeypatch.setattr("xiqiao.operations.backups.restore.former_databases", list)
+    assert "无从知道" in restored(run, newer)
+    assert not in_db(lambda: card_of(card))
+
+
+def test_database_that_was_set_aside_before_the_backup_brings_back_no_password(run, app, in_db, settings):
+    older = in_db(create_backup)
+    for _ in range(5):  # its log is the longer one
+        in_db(lambda: new_card("何炳坤"))
+    restored(run, older)
+    in_db(lambda: set_password(account("feng"), LATER, act="account.password_changed", at=now()))
+    newer = in_db(create_backup)
+    with app.app_context():
+        lose_database(settings)
+    restored(run, newer)
+    assert in_db(lambda: is_right_password(account("feng").password_hash, LATER))
 
 
 def test_suspension_outlasts_a_rollback_and_waits_for_its_decision(run, app, in_db):

@@ -1,4 +1,4 @@
-"""NamedSelection of the list of visits that the dashboard counts."""
+"""Selection of the list of visits that the dashboard counts."""
 
 from datetime import date, timedelta
 

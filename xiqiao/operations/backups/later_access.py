@@ -4,7 +4,7 @@ Either database may have the schema of an earlier release, so their tables are r
 """
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -109,10 +109,12 @@ def _table(name: str, connection: Connection) -> Table:
     return Table(name, MetaData(), autoload_with=connection, resolve_fks=False, sqlite_autoincrement=name in PRINTED)
 
 
-def carry_over(connection: Connection, earlier: AccessState, later: AccessState, *, skipped_ids: int) -> list[str]:
+def carry_over(
+    connection: Connection, earlier: AccessState, later: Sequence[AccessState], *, skipped_ids: int
+) -> list[str]:
     """Apply the later changes to the restored database, end all sessions, and return sentences that name the changes.
 
-    New rows get no id that `later` has given, nor one of the next `skipped_ids`.
+    `later` has the newest state first. New rows get no id that it has given, nor one of the next `skipped_ids`.
     """
     changes = [change for kind in KINDS for change in _changes(kind, earlier, later)]
     exceptions: list[AccessChange] = []
@@ -124,23 +126,27 @@ def carry_over(connection: Connection, earlier: AccessState, later: AccessState,
     for change in changes:
         connection.execute(update(tables[change.kind]).filter_by(id=change.row["id"]).values(change.values))
     connection.execute(update(_table("account_session", connection)).filter_by(ended_at=None).values(ended_at=now()))
-    for name, number in earlier.last_ids.items():
-        set_last_id(_table(name, connection), connection, max(number, later.last_ids.get(name, 0)) + skipped_ids)
+    for name in earlier.last_ids:
+        number = max(state.last_ids.get(name, 0) for state in (earlier, *later))
+        set_last_id(_table(name, connection), connection, number + skipped_ids)
     advice = "否则有不能空缺的角色没有人能登录。请安排好接任的人，再办一次"
     sentences = [f"已沿用备份以后{text}。" for text in _texts(changes, earlier)]
     return sentences + [f"例外：没有沿用{text}，{advice}。" for text in _texts(exceptions, earlier)]
 
 
-def _changes(kind: AccessKind, earlier: AccessState, later: AccessState) -> Iterator[AccessChange]:
+def _changes(kind: AccessKind, earlier: AccessState, later: Sequence[AccessState]) -> Iterator[AccessChange]:
+    """Compare each row with the newest state that holds it. One that was restored from an older backup may not."""
     for key, row in earlier.rows[kind.table].items():
-        new_row = later.rows[kind.table].get(key)
-        if new_row is None or new_row[kind.proof] != row[kind.proof]:
+        for state in later:
+            if (new_row := state.rows[kind.table].get(key)) and new_row[kind.proof] == row[kind.proof]:
+                break
+        else:
             continue
         if kind is PASSWORDS:
             is_changed = any(new_row[name] != row[name] for name in ("password_hash", "totp_secret"))
         else:
             is_changed = new_row[kind.columns[0]] and not row[kind.columns[0]]
-        if is_changed and not (kind is GRANTS and _ended_with_unit(new_row, earlier, later)):
+        if is_changed and not (kind is GRANTS and _ended_with_unit(new_row, earlier, state)):
             values = {name: new_row[name] for name in kind.columns if name in row and name in new_row}
             yield AccessChange(kind, row, values)
 

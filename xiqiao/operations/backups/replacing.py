@@ -5,8 +5,9 @@ import shutil
 from collections.abc import Callable
 from pathlib import Path
 
-from sqlalchemy import Connection, Engine, text
+from sqlalchemy import Connection, Engine, create_engine, text
 from sqlalchemy.exc import DatabaseError
+from sqlalchemy.pool import NullPool
 
 from xiqiao.files.disk import gone_afterwards, link_or_copy, sync_file, sync_folder
 from xiqiao.operations.backups.databases import SQLITE_COPY, administration_engine, database_url, open_sqlite
@@ -28,6 +29,19 @@ def replace_database(backup_folder: Path, copy: Engine, prepare: Callable[[Conne
     with copy.begin() as connection:
         prepare(connection)
     return replace_postgresql(str(copy.url.database))
+
+
+def former_databases() -> list[Engine]:
+    """Return the databases that restores have set aside."""
+    if settings().is_sqlite:
+        database = settings().sqlite_path
+        paths = database.parent.glob(f"{database.name}.before-restore-????????")  # without -wal and -shm
+        return [open_sqlite(path, mode="ro") for path in paths]
+    url = database_url()
+    with administration_engine().connect() as connection:
+        names = connection.scalars(text("SELECT datname FROM pg_database")).all()
+    prefix = f"{url.database}_before_restore_"
+    return [create_engine(url.set(database=name), poolclass=NullPool) for name in names if name.startswith(prefix)]
 
 
 def replace_sqlite(backup_folder: Path, prepare: Callable[[Connection], None]) -> str | None:

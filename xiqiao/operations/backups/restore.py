@@ -27,7 +27,7 @@ from xiqiao.operations.backups.databases import SQLITE_COPY, live_connection, re
 from xiqiao.operations.backups.folder import is_on_our_disk
 from xiqiao.operations.backups.later_access import AccessState, carry_over, read_access
 from xiqiao.operations.backups.manifest import Backup
-from xiqiao.operations.backups.replacing import replace_database
+from xiqiao.operations.backups.replacing import former_databases, replace_database
 from xiqiao.operations.errors import ERRORS, BackupError, as_backup_error, refuse_without_room
 from xiqiao.operations.schema import is_older, revision_error, why_not_served
 from xiqiao.operations.settings import settings
@@ -36,9 +36,6 @@ from xiqiao.operations.settings import settings
 LEAST_SKIPPED_IDS = 10_000
 #: Errors of a database that is missing, empty or damaged.
 _UNREADABLE = (BackupError, SQLAlchemyError, ValueError, *ERRORS)
-_AFTER_EARLIER_BACKUP = (
-    "注意：在这以前恢复过另一份备份。那一份里还没有的账号、授权、卡和条，后来改过或收回的无从知道，请再办一次。"
-)
 
 
 class DamagedAttachments(BackupError):
@@ -125,20 +122,43 @@ def restore(backup: Backup, report: Callable[[str], None] = lambda sentence: Non
     return former_database
 
 
-def _later_access(backup: Backup, earlier: AccessState) -> tuple[AccessState, str]:
-    """Return the latest access that can be read, and a sentence about what is unknown, if anything is."""
+def _later_access(backup: Backup, earlier: AccessState) -> tuple[list[AccessState], str]:
+    """Return the later states of access, newest first, and a sentence about what is unknown, if anything is.
+
+    The present database is enough, unless it is unreadable or was restored from an older backup. Then those that
+    restores have set aside are read too, and for want of them the later backups.
+    """
+    present: list[AccessState] = []
     if not settings().is_sqlite or settings().sqlite_path.exists():  # opening it would create it
         with suppress(*_UNREADABLE), live_connection() as connection:
-            if (present := read_access(connection)).follows(earlier):
-                return present, "" if earlier.is_in_log(connection) else _AFTER_EARLIER_BACKUP
-    latest = earlier
-    for newer in (other for other in list_backups() if other.made_at > backup.made_at):
-        with suppress(*_UNREADABLE), checked_database(newer) as copy, copy.connect() as connection:
             if (state := read_access(connection)).follows(earlier):
-                latest = state
+                present = [state]
+                if earlier.is_in_log(connection):
+                    return present, ""
+    others: list[AccessState] = []
+    known_until = [earlier.last_entry["at"]]
+
+    def read(database: Engine) -> bool:
+        """Keep the state of a later database, and return whether it went on from the backup."""
+        with database.connect() as connection:
+            state, goes_on = read_access(connection), earlier.is_in_log(connection)
+        if goes_on:
+            known_until.append(state.last_entry["at"])
+        if goes_on or (state.follows(earlier) and state.last_entry["at"] > earlier.last_entry["at"]):
+            others.append(state)
+        return goes_on
+
+    is_known = False
+    for former in former_databases():
+        with suppress(*_UNREADABLE):
+            is_known |= read(former) and bool(present)
+    for newer in (other for other in list_backups() if other.made_at > backup.made_at and not is_known):
+        with suppress(*_UNREADABLE), checked_database(newer) as copy:
+            if read(copy):
                 break
-    return latest, (
-        f"注意：读不到 {local(latest.last_entry['at']):%Y-%m-%d %H:%M} 以后的数据。那以后改过的密码和动态口令，"
+    others.sort(key=lambda state: (state.last_entry["at"], state.last_entry["seq"]), reverse=True)
+    return present + others, "" if is_known else (
+        f"注意：读不到 {local(max(known_until)):%Y-%m-%d %H:%M} 以后的数据。那以后改过的密码和动态口令，"
         "停用的账号，终止的授权，作废的个人卡、日历订阅、激活条和评委条都无从知道，原来的又能用，请再办一次。"
     )
 
