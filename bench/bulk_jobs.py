@@ -319,7 +319,7 @@ JOBS = {
     "minutes": Job(minutes, 1000),
     "stations": Job(stations, 100),
     "sheet": Job(long_sheet, 2001),
-    "events": Job(events, 500),
+    "events": Job(events, 150),
     "plan": Job(plan, 120),
     "branches": Job(new_branches, 70),
 }

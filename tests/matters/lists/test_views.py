@@ -93,7 +93,7 @@ def test_second_reporter_joins_an_open_report_and_receives_its_answer(visitor, i
     in_db(lambda: done(load(matter)))
     assert receipt in hebo.open("/")
     assert "换好了。" in hebo.open(receipt)
-    hebo.fill_in(receipt, f"{receipt}/rating", satisfaction="fairly")
+    hebo.fill_in(receipt, satisfaction="fairly")
     assert "评价：基本满意" in hebo.open(receipt).words
     assert "已答复：" not in hebo.open("/")
     mai.fill_in("/matters/new", text="水沟堵了", same_as=matter)  # its answer was written to others
@@ -127,12 +127,13 @@ def test_only_the_holder_of_a_matter_can_see_the_name_of_the_caller(visitor):
 
 def test_receipt_is_not_shown_to_staff_who_report_on_behalf_of_a_caller(visitor):
     feng = visitor("feng")
-    for reporter, fields, page in (
-        (feng, {"is_for_caller": "y", "is_direct": "y"}, "matters"),
-        (feng, {"name": "冯月好", "is_direct": "y"}, "m"),
-        (visitor("chen"), {}, "m"),
+    for reporter, fields, has_receipt in (
+        (feng, {"is_for_caller": "y", "is_direct": "y"}, False),
+        (feng, {"name": "冯月好", "is_direct": "y"}, True),
+        (visitor("chen"), {}, True),
     ):
-        assert reporter.fill_in("/matters/new", text="没有凳子", **fields).location.split("/")[1] == page
+        location = reporter.fill_in("/matters/new", text="没有凳子", **fields).location
+        assert location.startswith(("/matters/mine/", "/m/")) is has_receipt
 
 
 def test_clerk_of_a_branch_without_groups_can_enter_a_report_for_a_caller(visitor, in_db, monkeypatch):

@@ -111,7 +111,7 @@ def test_proposed_project_links_to_its_report_only_for_users_who_may_read_it(per
     assert (project.title, project.theme, project.unit) == (report.title, "环境", report.unit)
     assert logged_facts("matter.proposed") == [("温家兴", project.code)]
     assert [matter.steps[-1].text for matter in (report, project)] == ["全村换灯", ""]
-    assert progress_values(report)["project"] is project, "the receipt names it"
+    assert "重点项目候选" in progress_values(report)["project_sentence"]
     assert [linked_matter(project, person(login)) for login in ("wen", "jie")] == [report, None]
 
 
