@@ -8,19 +8,18 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, and_, case, or_, select, true
+from sqlalchemy import ColumnElement, and_, case, or_, select
 from sqlalchemy.orm import selectinload
 
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
-from xiqiao.core.storage.statements import Rows
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.matters.deadlines import counted_day
 from xiqiao.matters.models import ACCEPT, ANSWER, DECISION_TRACKS, Matter, MatterState, Step, Track
 from xiqiao.matters.steps import MatterEvent, omitted_step_names
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import paths_on, units_inside_on
+from xiqiao.organisation.queries import paths_on
 
 #: Labels of the steps and events that stop a report's deadline.
 ENDING_LABELS = {
@@ -69,13 +68,14 @@ def answered_in_time(
     """
     is_done = and_(Step.done_on.is_not(None), Step.entry.in_(ENDING_LABELS), Step.due_on.between(since, until))
     is_waiting = and_(Step.entry == ANSWER, Step.done_on.is_(None), Matter.state == MatterState.OPEN)
-    query = select(Matter, Step).join(Step, Step.matter_id == Matter.id)
+    query = select(Matter, unit_id_on(until), Step).join(Step, Step.matter_id == Matter.id)
     query = query.where(Matter.track == Track.SMALL, Step.is_skipped.is_(False), or_(is_done, is_waiting))
-    query = _in_units(query, units, until, with_direct=with_direct)
-    in_order = query.order_by(Step.entered_at.is_(None), Step.entered_at, Step.id)
-    steps_by_report = grouped_rows(db.session.execute(in_order))
-    judged = (_judge_report(matter, steps, since, until) for matter, steps in steps_by_report.items())
-    return _unit_figures(units, list(filter(None, judged)), until)
+    if not with_direct:
+        query = query.where(Matter.is_direct.is_(False))
+    rows = db.session.execute(query.order_by(Matter.id, Step.entered_at.is_(None), Step.entered_at, Step.id))
+    steps_by_report = grouped_rows(((matter, unit_id), step) for matter, unit_id, step in rows)
+    judged = {key: _judge_report(key[0], steps, since, until) for key, steps in steps_by_report.items()}
+    return _unit_figures(units, [(unit_id, counted) for (_, unit_id), counted in judged.items() if counted], until)
 
 
 def _judge_report(matter: Matter, steps: Sequence[Step], since: date, until: date) -> CountedMatter | None:
@@ -98,19 +98,19 @@ def _judge_report(matter: Matter, steps: Sequence[Step], since: date, until: dat
 
 def complete_decisions(units: Sequence[Unit], since: date, until: date) -> Mapping[int, UnitFigure]:
     """Return the share of decisions finished in the period that omitted no step (四议两公开完整率), by unit id."""
-    query = select(Matter).options(selectinload(Matter.steps))
+    query = select(Matter, unit_id_on(until)).options(selectinload(Matter.steps)).order_by(Matter.id)
     query = query.where(
         Matter.track.in_(DECISION_TRACKS),
         Matter.state == MatterState.DONE,
         Matter.ended_on.between(since, until),
+        Matter.is_direct.is_(False),
     )
     counted_matters = []
-    for matter in db.session.scalars(_in_units(query, units, until)):
+    for matter, unit_id in db.session.execute(query):
         omitted_steps = omitted_step_names(matter.track, matter.steps)
         completeness = f"缺：{'、'.join(omitted_steps)}" if omitted_steps else "步骤齐全"
-        counted_matters.append(
-            CountedMatter(matter, is_good=not omitted_steps, reason=f"{day(matter.ended_on)}办结，{completeness}")
-        )
+        reason = f"{day(matter.ended_on or until)}办结，{completeness}"
+        counted_matters.append((unit_id, CountedMatter(matter, is_good=not omitted_steps, reason=reason)))
     return _unit_figures(units, counted_matters, until)
 
 
@@ -120,21 +120,14 @@ def unit_id_on(on: date) -> ColumnElement[int]:
     return case((Matter.former_unit_id.in_(former_ids), Matter.former_unit_id), else_=Matter.unit_id)
 
 
-def _in_units(query: Rows, units: Sequence[Unit], on: date, *, with_direct: bool = False) -> Rows:
-    """Restrict a query to the matters of these units and those below."""
-    unit_ids = [unit.id for unit in units_inside_on(units, on)]
-    query = query.where(unit_id_on(on).in_(unit_ids), true() if with_direct else Matter.is_direct.is_(False))
-    return query.order_by(Matter.id)
-
-
-def _unit_figures(units: Sequence[Unit], matters: Sequence[CountedMatter], on: date) -> Mapping[int, UnitFigure]:
-    """Return the figure of each unit by its id. Units without any counted matter are left out."""
+def _unit_figures(
+    units: Sequence[Unit], matters: Sequence[tuple[int, CountedMatter]], on: date
+) -> Mapping[int, UnitFigure]:
+    """Return the figure of each unit by its id, if it has any of these pairs of unit id and matter."""
     paths = paths_on(on)
-    ids = [counted.matter.id for counted in matters]
-    unit_ids = dict(db.session.execute(select(Matter.id, unit_id_on(on)).where(Matter.id.in_(ids))).all())
     figures = {}
     for unit in units:
-        unit_matters = [counted for counted in matters if paths[unit_ids[counted.matter.id]].startswith(paths[unit.id])]
+        unit_matters = [counted for unit_id, counted in matters if paths[unit_id].startswith(paths[unit.id])]
         if unit_matters:
             evidence = tuple(f"{counted.matter.code}：{counted.reason}" for counted in unit_matters)
             good = sum(counted.is_good for counted in unit_matters)
