@@ -52,6 +52,7 @@ def joint_questions(event: Event) -> list[JointQuestion]:
             question.is_open,
             question.is_replaced,
             -abs(question.own.starts_at - question.joint.starts_at),
+            question.own.id,
         )
     )
     return list(
