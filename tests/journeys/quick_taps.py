@@ -88,7 +88,7 @@ def open_tasks(house):
         for days in (9, 8):
             task_given("东一", day=ago(days))
     _clerk(house)
-    return "feng", "/meetings/3/minutes"
+    return "feng", "/meetings/3/minutes?change=followed"
 
 
 def _event(house):

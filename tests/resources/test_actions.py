@@ -42,7 +42,7 @@ def opened_again(resource):
 
 def test_every_place_attribute_has_a_label_a_form_field_and_an_import_column():
     labels = attribute_labels(Place)
-    assert [*labels, "higher"] == [column.key for column in PlacesImporter.columns]
+    assert [*labels, "higher", "record_code"] == [column.key for column in PlacesImporter.columns]
     assert not [name for name in labels if not {name, f"{name}_id"} & set(dir(PlaceForm))]
 
 

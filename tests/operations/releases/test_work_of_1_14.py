@@ -48,7 +48,9 @@ def papers_and_readers(visitor):
 
 def test_final_records_keep_their_words_and_readers(visitor, in_db):
     assert in_db(lambda: all(is_unchanged(one(MeetingVersion, meeting_id=key)) for key in FINAL_IDS))
-    assert " ".join(papers_and_readers(visitor)).split() == RELEASED.read_text("utf-8").split()
+    # 梁彩霞 read the estate's record by the role that the upgrade suspends.
+    expected = RELEASED.read_text("utf-8").strip().removesuffix("liang ji") + "ji"
+    assert " ".join(papers_and_readers(visitor)).split() == expected.split()
 
 
 def test_award_is_asked_about_once_and_the_registered_election_never(visitor):
@@ -104,5 +106,5 @@ def test_gap_of_a_half_corrected_transfer_is_found_and_closed_as_the_upgrade_not
         assert member("李丽华").group_id == unit("第二小组").id
 
 
-def test_inspectors_grant_at_a_village_is_named_to_the_security_administrator(visitor):
-    assert "梁彩霞的授权超出所写的单位" in visitor("aan").open("/")
+def test_inspectors_grant_at_a_village_waits_for_the_security_administrator(visitor):
+    assert "梁彩霞的授权已暂停" in visitor("aan").open("/")
