@@ -237,13 +237,11 @@ def test_office_dashboard_links_to_the_next_step_of_each_round(in_db, dashboard_
 
 def test_office_dashboard_shows_overdue_rectifications_and_yearly_checks(in_db, dashboard_of, set_day):
     in_db(lambda: change(concluded()[1][0], ChangeKind.RECTIFY, deadline=DECIDED + timedelta(days=30)))
-    link_counts = []
     for days, late, unchecked in ((30, False, False), (31, True, False), (366, True, True)):
         set_day(DECIDED, days)
         page = dashboard_of("lin")
         assert ("1 个站点的星级整改已逾期" in page, "个站点的星级待年度复核" in page) == (late, unchecked)
-        link_counts.append(links_on(page).count("/stars"))
-    assert link_counts[0] < link_counts[1] <= link_counts[2], "beside the links of the bar and the card"
+        assert ("/stars?only=held_overdue" in page.html, "/stars?only=recheck" in page.html) == (late, unchecked)
 
 
 def test_dashboard_runs_a_fixed_number_of_appraisal_queries_per_role(in_db, visitor, statements):
