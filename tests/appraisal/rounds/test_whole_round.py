@@ -67,7 +67,8 @@ def test_whole_round_runs_from_rubric_import_to_plaque_list_and_recount(context,
             score(round_, station, login, place + number // 4)
         for indicator in judged_indicators(round_):
             if indicator.gathering is Gathering.COLLECTED:
-                entry = "8,2,0" if indicator.kind is IndicatorKind.SURVEY else "7"
+                counts = ("8", "2", "0")[: len(indicator.scale.answers)]
+                entry = ",".join(counts) if indicator.kind is IndicatorKind.SURVEY else "7"
                 collect_mark(station, indicator, entry, second_name="周小敏", **office())
     moved_to(round_, Stage.DELIBERATING)
     round_, stations = at_hand(round_.id, keys)
