@@ -1,4 +1,4 @@
-"""What pages are compared with: a response without Flask, Flask's own cheapest one, and a plain page of 50 rows."""
+"""Baselines for pages: a response without Flask, Flask's own cheapest one, and a plain page of 50 rows."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What earlier releases stored wrongly is repaired by `xiqiao upgrade`, also when an old backup brings it back."""
+"""Repairs of wrongly stored data by `xiqiao upgrade`, also after an old backup brings it back."""
 
 from datetime import date
 

@@ -73,7 +73,7 @@ def test_concurrent_processes_do_not_lose_updates(app, amount, tmp_path):
 
 
 def edit_with_version(app, times, go):
-    """As two people with the same form: an edit counts only if nobody saved since it was rendered."""
+    """Two people have the same form. An edit counts only if nobody saved since it was rendered."""
     go.wait(PATIENCE)
     outcomes = Counter()
     for _ in range(times):

@@ -1,4 +1,4 @@
-"""What a receipt says about a report, and about the project that came of it."""
+"""Sentences of a receipt about a report, and about the project that came of it."""
 
 import re
 
