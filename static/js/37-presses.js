@@ -3,7 +3,8 @@
    - A form takes one press at a time, and none takes any while the next page loads. Its buttons show that they wait.
    - A press that gets no response, or that is not sent, leaves a note at its place (38-press-notes.js).
    - After a refusal the waiting presses are not sent, since their responses would hide it.
-   - A redirect is followed after the last press. */
+   - A redirect is followed after the last press.
+   - A poll, or a preview in a pressed form, is not sent meanwhile: it would take the messages of the next page. */
 (() => {
   'use strict';
 
@@ -64,7 +65,11 @@
   /* A search or filter, of which only the last request counts (hx-sync="…:replace"), takes no turn. */
   document.addEventListener('htmx:confirm', (event) => {
     const { elt, verb, triggeringEvent } = event.detail;
-    if (!triggeringEvent || !/^(click|submit)$/.test(triggeringEvent.type) || elt.closest('[hx-sync$=":replace"]')) return;
+    if (!triggeringEvent || !/^(click|submit)$/.test(triggeringEvent.type) || elt.closest('[hx-sync$=":replace"]')) {
+      const isOvertaken = sending && (!triggeringEvent || sending.source.contains(elt));
+      if ((isOvertaken || xiqiao.redirection()) && !elt.matches(SAVER)) event.preventDefault();
+      return;
+    }
     if (sending && sending.event === triggeringEvent) return;
     event.preventDefault();
     const button = [triggeringEvent.submitter, elt.querySelector('[type=submit]:focus'), ...elt.querySelectorAll('[type=submit]')]

@@ -1,5 +1,6 @@
 """Drafts: typed text stays on the device until the server has it."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.journeys.browser_user import PHONE
@@ -13,6 +14,12 @@ from xiqiao.meetings.attendance.models import AbsenceReason
 
 FIELD = "您的意见或建议"
 NONE = "xiqiao.drafts.mine().then(all => all.length === 0)"
+LATE_READING = """moment => document.addEventListener(moment, () => {
+  const source = document.querySelector('[hx-target="#days"]');
+  sessionStorage.setItem('late', 'dropped');
+  source.addEventListener('htmx:beforeRequest', () => sessionStorage.setItem('late', 'sent'));
+  htmx.ajax('post', '/meetings/new', { source, event: new Event('input') });
+}, { once: true })"""
 
 
 def test_a_draft_is_offered_to_its_writer_until_it_is_submitted_or_discarded(walker):
@@ -161,4 +168,20 @@ def test_new_record_keeps_the_drafts_of_other_meetings(walker):
         feng.press("恢复")
         expect(feng.page.locator("#text")).to_have_value(text)
         begin(days_ago)
+    feng.comes_true(NONE)
+
+
+@pytest.mark.parametrize("moment", ["htmx:beforeSend", "xiqiao:leaving"])
+def test_late_reading_of_the_text_does_not_take_the_messages_of_the_next_page(walker, moment):
+    """The text is read after a pause in typing, which may end during the press or while the new record loads."""
+    feng = walker("feng").open("/meetings/new")
+    with feng.page.expect_response(lambda response: response.request.method == "POST"):
+        feng.page.locator("#text").fill("商量修路")
+    feng.waits_until_idle()
+    feng.page.locator("#main").get_by_text("支部党员大会", exact=True).click()
+    feng.page.locator("#day").fill(str(ago(40)))
+    feng.page.evaluate(LATE_READING, moment)
+    feng.press("开始记录")
+    feng.sees("修改原文")
+    assert feng.page.evaluate("sessionStorage.getItem('late')") == "dropped"
     feng.comes_true(NONE)
