@@ -5,7 +5,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 
 from xiqiao.core.display.formatting import first_five
-from xiqiao.core.text.lists import grouped_rows
 from xiqiao.core.times.spans import within
 from xiqiao.meetings.duties.rules import Debtor, Duty, Omission
 from xiqiao.meetings.policy import parent_path
@@ -16,10 +15,10 @@ def branch_path(debtor: Debtor) -> str:
     return parent_path(debtor.path) if debtor.is_group else debtor.path
 
 
-def by_omission(duties: Iterable[Duty]) -> dict[Omission, Sequence[Duty]]:
+def by_omission(duties: Sequence[Duty]) -> dict[Omission, Sequence[Duty]]:
     """Group the duties that are left out of the count by the reason. Other duties are dropped."""
-    groups = grouped_rows((duty.omission, duty) for duty in duties)
-    return {omission: groups[omission] for omission in Omission if omission in groups}
+    groups = {omission: [duty for duty in duties if duty.omission is omission] for omission in Omission}
+    return {omission: omitted for omission, omitted in groups.items() if omitted}
 
 
 def omitted_meetings_text(duties: Iterable[Duty], names: Mapping[str, str]) -> str:
@@ -30,11 +29,12 @@ def omitted_meetings_text(duties: Iterable[Duty], names: Mapping[str, str]) -> s
     return "、".join(f"{name} {counts[key]} 次" for key, name in names.items() if counts[key])
 
 
-def omissions_text(duties: Iterable[Duty], names: Mapping[str, str], *, counts_branches: bool = True) -> str:
+def omissions_text(duties: Sequence[Duty], names: Mapping[str, str], *, counts_branches: bool = True) -> str:
     """Return a sentence for each reason for which some of these duties are left out; "" if none is."""
     sentences = []
     for omission, omitted in by_omission(duties).items():
-        branch_count = len({branch_path(duty.debtor) for duty in omitted})
+        debtors = {duty.debtor.unit_id: duty.debtor for duty in omitted}
+        branch_count = len({*map(branch_path, debtors.values())})
         branches = f"{branch_count} 个支部的" if counts_branches else ""
         sentences.append(f"未计入应开（{omission.label}）：{branches}{omitted_meetings_text(omitted, names)}。")
     return "".join(sentences)

@@ -61,10 +61,10 @@ class UnitTable:
     """A line for each unit directly below, after the unit's own if it has one, and their total."""
 
     def __init__(self, figures: YearFigures) -> None:
-        children = {unit_id: figures.child_of(figures.units[row_id]) for unit_id, row_id in figures.row_ids.items()}
+        children = {row_id: figures.child_of(figures.units[row_id]) for row_id in {*figures.row_ids.values()}}
         rows = grouped_rows((children[row.unit.id], row) for row in figures.rows)
         asked = [duty for duty in figures.duties if not duty.why_not or duty.omission]
-        duties = grouped_rows((children[duty.debtor.unit_id], duty) for duty in asked)
+        duties = grouped_rows((children[figures.row_ids[duty.debtor.unit_id]], duty) for duty in asked)
         # A branch that ended during the year may have duties and no figures.
         units = sorted({*rows, *duties}, key=lambda unit: path_order(figures.paths[unit.id]))
         self.lines = [UnitLine(unit, sum_of(rows[unit]), duties[unit], figures.today) for unit in units]
