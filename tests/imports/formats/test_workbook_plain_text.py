@@ -90,3 +90,9 @@ def test_csv_separator_is_that_of_most_lines():
 def test_arbitrary_bytes_never_crash_the_csv_reader(content):
     with suppress(RuleBroken):
         text_sheet(content, "表.csv")
+
+
+def test_csv_with_a_tab_before_each_cell_is_split_at_commas_wherever_the_sample_ends():
+    for length in range(1, 24):
+        text = "名" * length + ",性别,手机\n" + "\t张三丰,\t男,\t13800001111\n" * 400
+        assert rows(text.encode())[0][1][1:] == ["性别", "手机"], length

@@ -68,7 +68,7 @@ def _separator(text: str) -> str:
 
     A typed separator counts only if most lines have it, and lack the usual one.
     """
-    top = QUOTED.sub("", text[:4000])
+    top = QUOTED.sub("", text[:4000] + text[4000:].partition("\n")[0])  # half a line could tip the count
     lines = [line for line in top.splitlines() if line.strip()]
 
     def usage(separator: str) -> tuple[int, int]:
