@@ -8,7 +8,7 @@ import pytest
 from tests.meetings.duties.helpers import final
 from tests.meetings.papers.helpers import sheets_in
 from tests.members.people import enrol, probationer
-from tests.organisation.helpers import end, move
+from tests.organisation.helpers import branch, change, end, move
 from tests.support.cast import unit
 from tests.support.visitor import links_on
 from xiqiao.core.clock import today
@@ -17,7 +17,7 @@ from xiqiao.meetings.yearbook.figures import YearFigures
 from xiqiao.members.register.roll_queries import roll
 from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.data_sources import registered_sources
-from xiqiao.organisation.models import UnitKind
+from xiqiao.organisation.models import UnitForm, UnitKind
 
 YEAR = today().year - 1
 VILLAGES = {"上村": ("上一", "上二"), "下村": ("下一",), "中村": ("中一",)}
@@ -73,3 +73,16 @@ def test_correcting_a_wrong_parent_moves_earlier_years_too(in_db, visitor):
         totals = [YearFigures(unit(name), YEAR, today()).total for name in ("上村", "下村")]
         assert [(total.counts["members"], total.three_and_one) for total in totals] == [(2, 3), (4, 6)]
         assert len(roll(unit("下村"), date(YEAR, 12, 31))) == 4
+
+
+def test_correction_cannot_put_a_unit_below_one_that_was_below_it(in_db, lin):
+    with in_db:
+        upper = branch("甲", "西樵镇", UnitKind.ORGAN_BRANCH, form=UnitForm.GENERAL_BRANCH)
+        lower = branch("乙", "甲", UnitKind.ORGAN_BRANCH)
+        move(lower, "西樵镇")
+        change(lower, form=UnitForm.COMMITTEE, since=today(), basis="批复")
+        path, values = f"/units/{upper.id}/move", {"parent_id": lower.id, "basis": "导反了"}
+    response = lin.fill_in(path, status=None, is_correction="y", **values)
+    lin.open(f"/meetings/books/1?year={YEAR}")
+    assert "乙以前在甲下面" in response
+    lin.fill_in(path, since=today(), **values)
