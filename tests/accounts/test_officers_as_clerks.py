@@ -5,11 +5,15 @@ import pytest
 from tests.accounts.access import CODE
 from tests.home.handing_over import roles_of
 from tests.meetings.duties.helpers import bare
+from tests.members.people import enter
 from tests.rulebook.rules import set_rule
-from tests.support.cast import member, one, unit
-from tests.support.days import ago
+from tests.support.cast import account, member, one, unit
+from tests.support.days import ago, soon
+from xiqiao.accounts.admin.actions import open_account
 from xiqiao.accounts.grants.role_differences import differences
 from xiqiao.accounts.settings import OFFICE_KEEPS_ACCOUNTS
+from xiqiao.core.clock import now
+from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post, PostKind
 from xiqiao.members.posts.actions import take_post
 
@@ -49,3 +53,17 @@ def test_role_covers_her_branch_and_is_named_in_the_review_once_her_post_has_end
         one(Post, member_id=ids["苏雪梅"]).until = ago(30)
     assert in_db(lambda: [line.account.name for line in differences()]) == ["苏雪梅"]
     assert "已不担任组织委员" in visitor("aan").open("/grants/review")
+
+
+def test_officer_with_an_unlinked_account_gets_no_second_and_one_under_discipline_is_not_offered(ids, visitor, in_db):
+    with in_db:
+        open_account("su", "苏雪梅", unit=None, by=None, at=now())
+        enter(member("区文杰"), FactKind.DISCIPLINARY_PROBATION, str(ago(9)), str(soon(356)))
+    refused = visitor("lin").fill_in(PAGE, status=422, members=ids["苏雪梅"])
+    assert ("苏雪梅已有账号" in refused, "区文杰" in refused.words) == (True, False)
+
+
+def test_security_administrator_is_not_offered_to_herself(ids, visitor, in_db):
+    with in_db:
+        account("aan").member_id = ids["苏雪梅"]
+    assert "苏雪梅" not in visitor("aan").open(PAGE).words

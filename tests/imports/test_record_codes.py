@@ -14,8 +14,9 @@ from tests.imports.staged import reasons, staged_rows, taken_in
 from tests.support.actions import plan_event
 from tests.support.batches import actions, confirmed, rolled_back
 from tests.support.cast import one, person, unit
+from tests.support.days import stop_clock
 from xiqiao.calendar.models import Audience, Event
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.http.ids import new_nonce
 from xiqiao.imports.importers import Action, importers
@@ -108,3 +109,28 @@ def test_code_of_another_units_event_is_ignored_in_a_branchs_plan():
     code = record_code(one(Event, title="夜校"))
     (row,) = staged_rows(plan_of_clerk(f"标题,日期,系统编号\n晚课,{YEAR}-3-9,{code}"))
     assert (row.action, row.target_id) == (Action.NEW, None)
+
+
+@pytest.mark.parametrize(("kind", "model", "label"), [("places", Place, "名称"), ("lecturers", Lecturer, "姓名")])
+def test_row_cannot_take_the_name_of_another_record_of_its_unit(kind, model, label):
+    row = download(kind)[0]
+    confirmed(upload(kind, row | {label: "新名", "系统编号": None}))
+    assert "叫“新名”" in reasons(upload(kind, row | {label: "新名"}))
+    assert one(model, name="新名") is not one(model, name=row[label])
+
+
+def test_project_that_is_redated_for_the_next_year_is_a_new_one():
+    year = date(2025, 1, 1)
+    confirmed(
+        upload("projects", {column.label: column.example for column in importers()["projects"].columns}, day=year)
+    )
+    row = download("projects", year)[0] | {"项目名称": "新名", "完成时限": "2026年1月至6月", "里程碑": None}
+    assert actions(upload("projects", row)) == [Action.NEW]
+
+
+def test_draft_planned_by_hand_in_the_moment_of_an_import_is_not_overwritten(monkeypatch):
+    stop_clock(monkeypatch, now())
+    confirmed(plan_of_office(PLAN))
+    plan_event(drawn_up("西樵镇", date(YEAR, 5, 21), title="红色电影展映"))
+    first, second = sorted(plan_rows(), key=lambda row: row["日期"])
+    assert actions(upload("events", first, second | {"日期": f"{YEAR}-05-22"})) == [Action.SAME, Action.CONFLICT]

@@ -192,3 +192,11 @@ def test_disabled_account_keeps_its_ended_unit_when_saved_unchanged(visitor, in_
         account_id, unit_id = account("gu").id, dissolve("樵园社区", ago(1)).id
     visitor("axi").fill_in(f"/accounts/{account_id}/edit")
     assert in_db(lambda: account("gu").unit_id) == unit_id
+
+
+def test_administrator_cannot_reset_her_own_second_factor(visitor, in_db):
+    axi = visitor("axi")
+    with in_db:
+        account("axi").totp_secret = "A" * 32
+        path = f"/accounts/{account('axi').id}/second-factor/reset"
+    axi.post(path, status=403)

@@ -6,6 +6,7 @@ import time
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import update
 
 from tests.appraisal.rounds.helpers import (
     at_hand,
@@ -26,12 +27,12 @@ from xiqiao.appraisal.judging.day_views import CACHE_HEADER, CACHE_SECONDS
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.inapplicable import declare_inapplicable
-from xiqiao.appraisal.sheets.models import ScoreSheet
+from xiqiao.appraisal.sheets.models import MarkOrigin, ScoreSheet
 from xiqiao.appraisal.sheets.queries import current_marks
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening
 from xiqiao.appraisal.sheets.tokens import token_for
 from xiqiao.appraisal.visits.actions import days_of
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 
 pytestmark = pytest.mark.usefixtures("scoring_with_figures")
@@ -199,6 +200,21 @@ class TestHandingIn:
             judge.post("/sheets/day/1/submission", token=token(judge), seen=seen, status=409)
         in_db(close)
         assert send_sheet(judge, {}).response.json["closed"]
+
+    def test_lost_submission_is_cancelled_only_if_it_is_that_one_and_may_be_withdrawn(self, judge, in_db):
+        def cancel(seen=SEEN, status=200, **stored):
+            in_db(lambda: db.session.execute(update(ScoreSheet).filter_by(id=1).values(submitted_at=now(), **stored)))
+            judge.post("/sheets/day/1/withdrawal", status=status, token=token(judge), seen=json.dumps(seen))
+            return in_db(lambda: db.session.get(ScoreSheet, 1).is_draft)
+
+        send_sheet(judge)
+        origin = in_db(lambda: db.session.get(ScoreSheet, 1).origin)
+        assert not cancel(SEEN | {"2": 0})
+        assert not cancel(origin=MarkOrigin.PAPER)
+        in_db(close)
+        assert not cancel(status=422, origin=origin)
+        in_db(lambda: setattr(loaded(1), "stage", Stage.SCORING))
+        assert cancel()
 
     def test_judge_can_withdraw_a_submitted_sheet_on_the_same_day(self, judge):
         send_sheet(judge)

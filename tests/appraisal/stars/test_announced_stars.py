@@ -12,11 +12,14 @@ from tests.appraisal.stars.changing import EVENTS, STATION, WEEKS, confirm, prep
 from tests.imports.books import book
 from tests.imports.staged import reasons, taken_in
 from tests.support.batches import actions
-from tests.support.cast import person
+from tests.support.cast import person, unit
 from xiqiao.appraisal.models import ChangeKind, StationStep
+from xiqiao.appraisal.results.announcements import announced_stars
+from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.models import AdjustmentKind, AnnouncedStar
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.sign_offs.amendments import confirm_amendment, prepare_amendment, waiting_amendment
+from xiqiao.appraisal.sign_offs.signed_lists import undo_signing
 from xiqiao.appraisal.stars.actions import change_star
 from xiqiao.appraisal.stars.lists import last_stars, station_stars
 from xiqiao.appraisal.stars.picture import town_targets
@@ -178,3 +181,38 @@ def test_upgrade_finds_the_announced_stars_and_the_accounts_of_steps(in_db, step
     in_db(lambda: downgrade(str(MIGRATIONS), "0127"))
     in_db(lambda: upgrade(str(MIGRATIONS)))
     assert (before[0], before[2][0], in_db(stored)) == (stars, in_db(lambda: person("lin").id), before)
+
+
+def test_unit_that_took_a_station_over_reads_no_waiting_downgrade_and_no_selection_of_the_town(in_db, visitor):
+    in_db(round_after)
+    in_db(EVENTS["未确认"])
+    with in_db:
+        place_of("东一").unit = unit("西一")
+    jie = visitor("jie")
+    assert "抽查" not in jie.open("/stars/1").words
+    assert ["只看：" in reader.open("/stars?only=recheck") for reader in (jie, visitor("lin"))] == [False, True]
+
+
+def test_station_that_was_announced_as_unrated_keeps_its_earlier_star(in_db):
+    with in_db:
+        round_after(*SIGNED)
+        announced = announced_stars(2)[STATION]
+        announced.star, announced.is_unrated = 0, True
+    assert in_db(held_star) == 5
+
+
+def test_withdrawn_signature_tells_of_no_correction(in_db, visitor):
+    in_db(lambda: round_after(*SIGNED))
+    in_db(lambda: decide(4))
+    in_db(sign)
+    in_db(lambda: undo_signing(loaded(2), version=loaded(2).version, by=person("lin")))
+    assert "星级有更正" not in visitor("feng").open("/")
+
+
+def test_list_needs_a_new_signature_once_a_station_is_no_longer_unrated(in_db):
+    with in_db:
+        round_ = round_after(*SIGNED)
+        announced_stars(2)[STATION].is_unrated = True
+        signed_number = round_.signed_number
+        recompute(round_, "重算", **office())
+        assert round_.signed_number == signed_number

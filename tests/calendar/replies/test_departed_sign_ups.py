@@ -5,16 +5,18 @@ from datetime import timedelta
 import pytest
 
 from tests.calendar.answers import activity, states
-from tests.calendar.helpers import card_path, loaded, put_off
+from tests.calendar.helpers import card_path, edit, loaded, published, put_off
 from tests.members import people
-from tests.support.cast import member, unit
+from tests.support.cast import member, one, unit
 from tests.support.days import ago, soon
 from tests.support.undo import undo_link
+from xiqiao.calendar.models import Audience, Kind
 from xiqiao.calendar.replies.participants import listed_people
 from xiqiao.calendar.replies.sign_ups import voided_sign_ups
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind
+from xiqiao.members.models import PostKind
 
 
 def die(name):
@@ -66,3 +68,25 @@ def test_sign_up_that_a_move_has_voided_does_not_return_for_the_dead(context):
     assert [row.member.name for row in voided_sign_ups(event)] == ["李丽华"]
     put_off(event, soon(7))
     assert states(event) == {"罗耀祥": "skipped", "李丽华": "confirmed"}
+
+
+def test_dead_member_of_a_committee_is_on_no_later_sheet(context):
+    people.appoint(member("黄国权"), PostKind.DISCIPLINE_OFFICER)
+    event = published(kinds=("committee_meeting",))
+    assert member("黄国权") in listed_people(event)
+    die("黄国权")
+    assert member("黄国权") not in listed_people(event)
+
+
+def test_sign_up_shows_no_event_that_is_no_longer_for_her(visitor):
+    key, card = activity("罗耀祥", title="夜校").id, card_path("罗耀祥")
+    people.transfer(member("罗耀祥"), "西一")
+    assert "夜校" in visitor().open(card)
+    edit(loaded(key), audience=Audience.UNITS, capacity=None)
+    assert "夜校" not in visitor().open(card)
+
+
+def test_seat_is_lost_when_the_event_becomes_a_meeting_of_the_committee(context):
+    event = activity("何炳坤")
+    edit(event, kinds=[one(Kind, key="committee_meeting")])
+    assert states(event) == {"何炳坤": "skipped"}

@@ -7,13 +7,17 @@ from sqlalchemy import select
 
 from tests.meetings.duties.helpers import enable, final
 from tests.meetings.helpers import loaded
+from tests.meetings.ready import finalised
 from tests.members.people import enrol, enter
+from tests.support.actions import confirm, reopen
 from tests.support.cast import member, person, unit
 from tests.support.days import ago
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import eve, later
 from xiqiao.core.db import db
+from xiqiao.core.display.formatting import day
 from xiqiao.meetings.attendance.long_absences import long_absences
+from xiqiao.meetings.attendance.make_ups import absentees
 from xiqiao.meetings.attendance.models import AbsenceReason, Attendance, Presence
 from xiqiao.meetings.models import MeetingState, Source
 from xiqiao.members.facts import FactKind
@@ -122,3 +126,36 @@ def test_page_has_last_day_reasons_make_up_and_absence_from_home(visitor, in_db)
     certain, _, doubtful = feng.open("/lists/long-absences").words.partition("无法确定")
     assert "何炳坤 东一 2026年2月3日 因病：住院 2026年12月5日补课，送学 2026年3月1日起" in certain
     assert ("郭美玲" in certain, "郭美玲" in doubtful) == (False, True)
+
+
+def test_noted_make_up_is_shown_but_is_no_attendance_and_a_reopened_record_accuses_nobody(visitor, in_db):
+    with in_db:
+        meeting = finalised("东一")
+        (line,) = absentees(meeting.attendance)
+        path, member_id, name = f"/meetings/{meeting.id}/make-ups", line.member_id, line.name
+        enable("东一", on=SINCE)
+    feng, page = visitor("feng"), "/lists/long-absences"
+    feng.fill_in(path, members=member_id, made_up_on=ago(1), made_up_how="送学")
+    row = f"{name} 东一 没有查到 因病：住院 {day(ago(1))}补课，送学（冯月好登记）"
+    assert (row in feng.open(page).words, "无法确定" in feng.open(page)) == (True, False)
+    in_db(lambda: reopen(loaded(1), "漏记"))
+    assert name not in feng.open(page)
+    in_db(lambda: confirm(loaded(1)))
+    assert row in feng.open(page).words
+    feng.fill_in(path, f"{path}/{member_id}/withdrawal")
+    assert f"{name} 东一 没有查到 因病：住院 —" in feng.open(page).words
+
+
+def test_absence_outside_the_expected_or_a_gap_in_the_membership_puts_nobody_on_the_list(context):
+    absent("何炳坤", "黄国权")
+    mark(final("东一", ago(9)), "潘秀珍", is_expected=False)
+    enter(member("黄国权"), FactKind.SUSPENDED, str(ago(100)), str(ago(50)))
+    assert listed() == {"何炳坤": []}
+
+
+def test_brief_record_of_her_host_or_a_record_that_she_chaired_sets_her_apart(context):
+    absent("何炳坤", "黄国权")
+    enter(member("何炳坤"), FactKind.HOSTED, str(ago(60)), place=unit("东二"))
+    final("东二", ago(10), "party_day", **BRIEF)
+    final("西一", ago(10), chair_id=member("黄国权").id)
+    assert listed("zhou") == {"何炳坤": [NAMELESS], "黄国权": ["主持人、记录人或列席里有这个姓名的记录"]}

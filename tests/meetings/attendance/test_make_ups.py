@@ -12,6 +12,7 @@ from tests.support.log import logged
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
+from xiqiao.meetings.attendance.actions import fingerprint_of, mark_of
 from xiqiao.meetings.attendance.make_ups import absentees, select_make_ups
 
 RECORD, PAGE = "/meetings/1", "/meetings/1/make-ups"
@@ -97,3 +98,13 @@ def test_note_stays_beside_a_corrected_record_unless_it_is_typed_over_there(feng
     assert [row[1:] for row in in_db(make_ups)] == [("自学", ""), ("上门送学", "冯月好"), ("看录像", "")]
     content = in_db(lambda: loaded(1).versions[-1].content)
     assert ("上门送学" in content, "看录像" in content) == (False, True)
+
+
+def test_withdrawal_needs_a_note_beside_a_record_that_is_still_final(feng, absent, in_db):
+    note(feng, absent[1])
+    page = feng.open(PAGE)
+    inside, beside = (f"{PAGE}/{member_id}/withdrawal" for member_id, _ in absent[:2])
+    seen = in_db(lambda: fingerprint_of(mark_of(absentees(loaded(1).attendance)[0])))
+    assert "要重新打开才能改" in feng.post(inside, seen=seen)
+    in_db(lambda: reopen(loaded(1), "漏记"))
+    assert "没有定稿的记录" in feng.submit(page, beside)

@@ -1,12 +1,15 @@
 """A failed vote on a person is said to recorder and chair before the record is final."""
 
 import pytest
+from flask_login import login_user
 
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import answered, begun
 from tests.meetings.helpers import committed, loaded
 from tests.meetings.ready import ready, with_pages
 from tests.meetings.votes.helpers import polled
+from tests.support.cast import person
+from xiqiao.meetings.documents.catalogue import accepted_lines
 from xiqiao.meetings.votes.actions import take_vote
 
 NOTICE = "请主持人留意：“接收张青为预备党员”表决未通过。"
@@ -73,3 +76,11 @@ def test_second_vote_on_the_same_person_draws_a_hint(visitor, in_db):
     assert hint not in visitor("feng").open("/meetings/1/check")
     in_db(lambda: vote(loaded(1), in_favour=8))
     assert hint in visitor("feng").open("/meetings/1/check")
+
+
+def test_failed_vote_in_a_record_with_criticism_is_not_on_a_sheet_that_is_passed_on(in_db):
+    with in_db:
+        vote(ready("东一", absent=0)).sitting.items[-1].is_criticism = True
+    with in_db.app.test_request_context():
+        login_user(person("lin"))
+        assert [NOTICE in accepted_lines(loaded(1), is_passed_on=flag) for flag in (False, True)] == [True, False]

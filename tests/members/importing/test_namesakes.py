@@ -181,3 +181,50 @@ def test_roster_that_corrects_joining_and_transfers_moves_the_first_stay_until_i
     assert in_db(stays) == [(date(YEAR, 2, 15), ago(1)), (today(), None)]
     lin.fill_in(f"{path}/roll-back")
     assert in_db(stays) == [(date(YEAR, 3, 15), None)]
+
+
+def test_roster_transfers_a_member_to_her_host_and_keeps_her_stay_elsewhere_until_it_is_undone(lin, in_db):
+    def stays():
+        facts = select(Fact).filter_by(kind="hosted", superseded_at=None).where(Fact.since == ago(30))
+        return [fact.until for fact in db.session.scalars(facts.order_by(Fact.member_id))]
+
+    confirmed_page(lin, founded(lin, *SOUTH))
+    with in_db:
+        for name, host in (("李秀英", "东二"), ("陈志强", "西一")):
+            enter(member(name), FactKind.HOSTED, str(ago(30)), place=unit(host))
+    path = upload(lin, *(line.replace("南村党支部", "东二") for line in SOUTH))
+    answered_page(lin, path, unit_0=MOVE)
+    confirmed_page(lin, path)
+    assert in_db(stays) == [ago(1), None]
+    lin.fill_in(f"{path}/roll-back")
+    assert in_db(stays) == [None, None]
+    assert "李秀英" not in lin.open("/lists/transfers")
+
+
+def test_member_is_not_offered_for_a_transfer_that_two_rows_claim_or_her_own_row_denies(lin, in_db):
+    confirmed_page(lin, founded(lin, *SOUTH))
+    east, west = (SOUTH[1].replace("南村党支部", name) for name in ("东二", "西一"))
+    assert WHETHER_MOVED not in questions(in_db, upload(lin, SOUTH[0], east, west))
+    (answers,) = questions(in_db, upload(lin, east, *SOUTH)).values()
+    assert [answer for answer in answers if MOVE in answer] == []
+
+
+def test_row_that_contradicts_a_member_whom_another_row_fits_adds_nobody(lin, in_db):
+    confirmed_page(lin, founded(lin, ELDER.format("")))
+    assert "另有一行对上系统里的这个人" in lin.open(upload(lin, YOUNGER.format(""), ELDER.format("")))
+
+
+def test_newcomer_takes_no_start_from_a_namesakes_refused_row_or_from_a_roster_that_was_not_imported(lin, in_db):
+    refused = "{} 男 1995.03 2020-07-01 2099-07-01 南村党支部"
+    confirmed_page(lin, founded(lin, SOUTH[0], refused.format("黎小东")))
+    upload(lin, SOUTH[0], refused.format("黎小西"), day=ago(30))
+    lines = "黎小东 男 1960.01 1990-07-01 1991-07-01 南村党支部", refused.format("黎小西").replace("2099", "2021")
+    confirmed_page(lin, upload(lin, SOUTH[0], *lines))
+    assert in_db(lambda: [start("黎小东"), start("黎小西")]) == [today()] * 2
+
+
+def test_older_roster_offers_no_transfer_back(lin, in_db):
+    confirmed_page(lin, founded(lin, *SOUTH))
+    in_db(lambda: transfer(member("陈志强"), "东二"))
+    (answers,) = questions(in_db, upload(lin, *SOUTH, day=ago(30))).values()
+    assert [answer for answer in answers if MOVE in answer] == []

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from tests.members.helpers import BRANCH, HEBO
-from tests.members.people import enrol, enter, transfer
+from tests.members.people import assert_refused, enrol, enter, transfer
 from tests.members.register.helpers import correct, undo_fact
 from tests.organisation.helpers import branch
 from tests.support.cast import member, one, unit
@@ -136,3 +136,29 @@ def test_transfer_before_the_start_names_it_and_a_death_ends_stay_and_post_on_pa
     key = in_db(lambda: enter(member("温家兴"), FactKind.DIED, str(today())).member_id)
     assert "书记 温家兴 已去世" in lin.open(f"/units/{BRANCH}").words
     assert f"{day(today())}去世" in lin.open(f"/members/{key}").words
+
+
+def test_only_the_receiving_branch_is_told_of_an_arrival(visitor, in_db):
+    in_db(lambda: transfer(member("黄国权"), "东二"))
+    assert "从别的支部转入" not in visitor("feng").open("/")
+
+
+def test_page_of_a_unit_does_not_say_that_the_holder_of_a_post_has_left_the_party(visitor, in_db):
+    in_db(lambda: enter(member("温家兴"), FactKind.LEFT_PARTY, str(today())))
+    assert "书记 温家兴 已不在册" in visitor("hebo").open(f"/units/{BRANCH}").words
+
+
+def test_admission_needs_its_day_and_a_corrected_one_leaves_the_first_stay_a_day(visitor, in_db):
+    values = {"name": "陆金", "sex": "male", "is_probationary": "y", "arrival": "admitted", "basis": "批复"}
+    assert "支部大会通过的那天" in visitor("feng").fill_in(ENROL, status=422, **values)
+    with in_db:
+        admitted = enrol("陆银", short="东一", joined=str(ago(90)), confirmed="", since=str(ago(90)))
+        transfer(admitted, "东二", days=30)
+        assert_refused("一天也不剩", correct, admitted, FactKind.JOINED, since=ago(30))
+
+
+def test_clerk_is_not_told_who_or_where_a_namesake_in_another_branch_is(visitor, in_db):
+    in_db(lambda: enrol("陆金"))
+    values = {"name": "陆金", "sex": "female", "birth": "1980-5", "confirmed": "2011-7", "basis": "介绍信"}
+    refused = visitor("feng").fill_in(ENROL, status=422, **values)
+    assert ("请与党建办核对" in refused, "西一" in refused.words) == (True, False)
