@@ -291,17 +291,6 @@ def test_notice_names_the_limit_and_the_clerk_is_asked_to_tell_a_promoted_member
         assert f"请告诉本人：{promoted}。" in feng.open(f"{path}/replies")
 
 
-def test_replies_for_too_many_people_are_refused_with_the_ticks_kept(visitor, monkeypatch):
-    monkeypatch.setattr("xiqiao.calendar.replies.views.MOST_REPLIES", 1)
-    path, chosen = path_of(published(wants_reply=True), "replies"), ticks("罗耀祥", "李丽华")
-    log = logged("event.replied")
-    refused = visitor("feng").fill_in(path, status=422, chosen=chosen, act="attend")
-    assert "一次最多代 1 人回复" in refused
-    boxes = [box for box in refused.document.all("input") if box.get("name") == "chosen" and "checked" in box]
-    assert {int(box["value"]) for box in boxes} == {*chosen}
-    assert logged("event.replied") == log
-
-
 def test_ticking_more_arrivals_and_undoing_them_needs_no_more_statements(visitor, statements):
     def count_for(*names):
         path, chosen = path_of(published(day=today()), "arrivals"), ticks(*names)

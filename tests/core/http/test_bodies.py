@@ -62,8 +62,8 @@ def send(person, path, body, kind=FORM):
 
 
 def multipart(*sizes, is_file=False):
-    head = b'--b\r\nContent-Disposition: form-data; name="a"%s\r\n\r\n' % (b'; filename="a"' if is_file else b"")
-    return b"".join(head + b"x" * size + b"\r\n" for size in sizes) + b"--b--\r\n"
+    head = b'--b\r\nContent-Disposition: form-data; name="%%04d"%s\r\n\r\n' % (b'; filename="a"' if is_file else b"")
+    return b"".join(head % number + b"x" * size + b"\r\n" for number, size in enumerate(sizes)) + b"--b--\r\n"
 
 
 def locks(statements):
@@ -134,7 +134,7 @@ def test_request_size_limits_are_enforced_exactly_for_each_kind_of_user(
     for limit, kind, fitting, too_large in (
         ("form", FORM, b"a" * text_bytes, b"a" * (text_bytes + 1)),
         ("JSON", JSON, b"{}".ljust(text_bytes), b"{}".ljust(text_bytes + 1)),
-        ("fields", FORM, b"a&" * (fields - 1) + b"a", b"a&" * fields + b"a"),
+        ("fields", FORM, b"&".join(b"%d" % number for number in range(fields)), b"a&" * fields + b"a"),
         ("parts", MULTIPART, multipart(*[1] * parts), multipart(*[1] * (parts + 1))),
         ("texts", MULTIPART, multipart(half, half - KB), multipart(half, half + 1)),
         ("file", MULTIPART, multipart(largest - KB, is_file=True), multipart(largest, is_file=True)),

@@ -12,13 +12,14 @@ from xiqiao.core.authority import may, require
 from xiqiao.core.clock import now
 from xiqiao.core.fields import TicksField, choices, not_blank
 from xiqiao.core.forms import Form
+from xiqiao.core.http.before_lock import most_ticks
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 
 bp = Blueprint("clerks", __name__)
 
 
 class OfficersForm(Form):
-    members = TicksField("给谁授权", [not_blank("请勾选给谁授权。")], coerce=int, most=MOST_SLIPS)
+    members = TicksField("给谁授权", [not_blank("请勾选给谁授权。")], coerce=int)
 
 
 def _may_make_clerk(account: Account | None) -> bool:
@@ -29,6 +30,7 @@ def _may_make_clerk(account: Account | None) -> bool:
 
 
 @bp.route("/accounts/new/clerks", methods=["GET", "POST"])
+@most_ticks(MOST_SLIPS)
 def give() -> Response:
     """Give the role to the ticked members. Those without an account get one, and their slips are shown."""
     require("give_local_grant")

@@ -24,7 +24,6 @@ from sqlalchemy.orm import Mapped, mapped_column
 from xiqiao.core.clock import now
 from xiqiao.core.db import Base, db
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.locking.transactions import is_reading
 from xiqiao.core.pages import destination_of, flash_message, redirect_to_path
 
 FIELD = "form_key"
@@ -159,8 +158,7 @@ def refuse_overtaken() -> None:
 
 def store_attempt() -> None:
     """Store the number of this request for `refuse_overtaken`, in the transaction of the action."""
-    key = _tab_key()
-    if key and not is_reading():  # a stranger on the public server cannot write
+    if key := _tab_key():
         entries = [[HIDDEN_VALUES, {"attempt": _attempt()}]]
         db.session.merge(AnsweredForm(key=key, content_digest="", redirect_url="", entries=entries, answered_at=now()))
 

@@ -19,6 +19,7 @@ from xiqiao.config import Settings
 from xiqiao.core.authority import SignInNeeded, is_outward_endpoint, serves_anonymous
 from xiqiao.core.db import db
 from xiqiao.core.http import bodies
+from xiqiao.core.http.before_lock import refuse_long_lists, stores_nothing
 from xiqiao.core.locking.transactions import SAFE_METHODS, allow_writing
 
 _View = TypeVar("_View", bound=Callable[..., Any])
@@ -48,6 +49,7 @@ def init_outward(app: Flask) -> None:
             _check_sender()
         else:
             bodies.parse_body(bodies.INTRANET)
+            _begin_writing()
 
     @app.context_processor
     def outward_context() -> dict[str, Any]:
@@ -92,7 +94,14 @@ def _check_sender() -> None:
     g.pop("account_session", None)
     g.pop("_login_user", None)  # Flask-Login caches `current_user` here
     bodies.parse_body(limits)
-    allow_writing()
+    _begin_writing()
+
+
+def _begin_writing() -> None:
+    """Let an unsafe request write from here on, unless its view refuses its size or stores nothing."""
+    refuse_long_lists()
+    if request.method not in SAFE_METHODS and not stores_nothing():
+        allow_writing()
 
 
 def _proved_limits() -> bodies.BodyLimits | None:

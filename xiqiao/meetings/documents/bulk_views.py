@@ -8,10 +8,11 @@ from flask_login import current_user
 from xiqiao.audit.undo import undoable
 from xiqiao.core.authority import require
 from xiqiao.core.clock import now
+from xiqiao.core.http.before_lock import most_ticks, only_reads
 from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.meetings.documents.views import print_many
 from xiqiao.meetings.models import Meeting
-from xiqiao.meetings.views import RecordFilter, ticked_records
+from xiqiao.meetings.views import MOST_TICKED, RecordFilter, ticked_records
 from xiqiao.meetings.workflow.bulk import ARCHIVE, CONFIRM, Transition, apply_to_each
 from xiqiao.meetings.workflow.content import digest_now, read_record
 
@@ -19,6 +20,8 @@ bp = Blueprint("transition_many", __name__, url_prefix="/meetings/many")
 
 
 @bp.post("")
+@most_ticks(MOST_TICKED)
+@only_reads(lambda: True)
 def choose() -> Response:
     """Print the ticked records, or show them before they are confirmed or archived."""
     require("list_meetings")
@@ -30,6 +33,7 @@ def choose() -> Response:
 
 @bp.post("/confirmation", defaults={"key": CONFIRM.key})
 @bp.post("/archive", defaults={"key": ARCHIVE.key})
+@most_ticks(MOST_TICKED)
 def do(key: str) -> Response:
     """Confirm or archive the ticked records; show refused ones again."""
     require("list_meetings")

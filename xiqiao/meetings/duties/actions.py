@@ -16,8 +16,6 @@ from xiqiao.meetings.duties.periods import Period
 from xiqiao.meetings.duties.rules import Duty
 from xiqiao.organisation.models import Unit
 
-MOST_WAIVERS = 500
-
 
 def remind_unit(unit: Unit, duties: Sequence[Duty], *, by: Person, at: datetime) -> int:
     """Put these duties on the dashboards of their units; return the number of units. Raises RuleBroken without duties.
@@ -57,8 +55,6 @@ def waive_duties(duties: Collection[Duty], reason: str, *, by: Person, at: datet
     """Waive these duties (免计) and return their number. Raises RuleBroken unless each one is still lacking."""
     if not duties:
         raise RuleBroken("没有勾选会议，或者勾选的已经有了记录。")
-    if len(duties) > MOST_WAIVERS:
-        raise RuleBroken(f"一次最多免计 {MOST_WAIVERS} 项，其余的请再办一次。")
     names = kind_names()
     for duty in duties:
         if duty.why_not:

@@ -10,6 +10,7 @@ from xiqiao.core.clock import now
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.filters import QueryForm, page_number
 from xiqiao.core.forms import refuse_unseen
+from xiqiao.core.http.before_lock import most_ticks
 from xiqiao.core.pages import flash_message, redirect_to_path, render_page
 from xiqiao.core.paging import count_all, list_fingerprint, paginate, ticked_rows
 from xiqiao.meetings.external.upper_platform import finalised_records, set_platform_tick
@@ -49,6 +50,7 @@ def _fingerprint(records: Select[Meeting]) -> str:
 
 
 @bp.post("")
+@most_ticks(MOST_ON_PLATFORM)
 def tick() -> Response:
     """Tick the chosen records as copied to the upper platform; with `act=undo` untick them."""
     require("record_meetings")
@@ -56,7 +58,7 @@ def tick() -> Response:
     list_url = url_for("external_platform.index", ticked="y" if is_undo else None)
     # `ticked_rows` means the boxes chosen in the form, `is_ticked` the stored 已录上级平台.
     listed_records = finalised_records(require_user(), is_ticked=is_undo)
-    records = ticked_rows(listed_records, Meeting.id, MOST_ON_PLATFORM)
+    records = ticked_rows(listed_records, Meeting.id)
     if request.form.get("everything"):
         refuse_unseen(_fingerprint(listed_records), list_url)
     if not records:
