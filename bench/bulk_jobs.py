@@ -16,12 +16,14 @@ from sqlalchemy import delete, select, update
 from werkzeug.test import TestResponse
 
 from bench.data import name_of
-from bench.rounds import bring_in_judges, open_places, planned_round
+from bench.records import add_records, members_by_branch
+from bench.rounds import bring_in_judges, open_places, planned_round, rubric_of
 from tests.imports.staged import post_file, read, uploaded
 from tests.meetings.helpers import started
 from tests.support.cast import account, unit
 from tests.support.visitor import Visitor
-from xiqiao.appraisal.models import Round
+from xiqiao.accounts.models import Account
+from xiqiao.appraisal.models import Round, Station, StationState
 from xiqiao.appraisal.rounds.actions import advance
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
@@ -29,18 +31,20 @@ from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind, Scale
 from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.appraisal.rubrics.versions import make_rubric
 from xiqiao.calendar.events.plan import set_times
-from xiqiao.calendar.models import Event, Kind
+from xiqiao.calendar.models import Event, EventState, Kind
 from xiqiao.core.app import Intranet
 from xiqiao.core.clock import at_minute, now, today
-from xiqiao.core.dates import later
+from xiqiao.core.dates import eve, later
 from xiqiao.core.db import db
 from xiqiao.demo.round_maker import reload_round
 from xiqiao.imports.batches.rereading import read_with_answers
 from xiqiao.imports.models import Batch
 from xiqiao.jobs.worker import run_next_job
+from xiqiao.meetings.models import Meeting, MeetingState, Source
 from xiqiao.members.facts import FactKind
 from xiqiao.members.importing.matches import MOVE, WHETHER_MOVED
-from xiqiao.members.models import PRESENT, Fact, Member
+from xiqiao.members.models import PRESENT, Fact, Member, Sex, Visit
+from xiqiao.members.visits.queries import members_to_visit
 from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.models import Unit, UnitKind
 from xiqiao.organisation.queries import branches, town
@@ -264,6 +268,111 @@ def stations(app: Intranet, size: int) -> Steps:
     yield "  39 times as many, refused", paste(None, pasted="\n".join(rows * 39))
 
 
+def visits(app: Intranet, size: int) -> Steps:
+    office = _signed_in(app, "zhou")
+    with app.app_context():
+        elders = members_to_visit(select(Member), today(), selection="")
+        member_ids = [member.id for member in db.session.scalars(elders.limit(size))]
+    plan = _post(office, "/lists/to-visit", chosen=member_ids, purpose="春节慰问", planned_for=str(today()))
+    yield "planning visits", plan
+    with app.app_context():
+        visit_ids = db.session.scalars(select(Visit.id).order_by(Visit.id.desc()).limit(size)).all()
+    tick = partial(_post, office, "/visits", chosen=visit_ids)
+    yield "  withdrawing them", tick(act="withdraw")
+    yield "  its undo", _undo(office)
+    yield "  entering them as made", tick(made_on=str(today()), made_by="周")
+
+
+def participants(app: Intranet, size: int) -> Steps:
+    """Paste a list for a functional branch: half of it members of other branches, half people from outside."""
+    with app.app_context():
+        path = f"/units/{unit('樵园花园').id}/participants"
+        members = select(Member).where(Member.standing.in_(PRESENT), Member.birth.is_not(None))
+        known = db.session.scalars(members.order_by(Member.id.desc()).limit(size // 2)).all()
+        lines = [f"{member.name} {member.sex.label} {member.birth.iso}" for member in known]
+        keys = [member.id for member in known]
+    lines += [f"欧阳{chr(0x6C60 + number)} 女" for number in range(size // 2)]
+    keys += [Sex.FEMALE.value] * (size // 2)
+    office = _signed_in(app, "zhou")
+    paste = partial(_post, office, path, text="\n".join(lines), since=str(today()), basis="报到登记表")
+    yield "pasted participants", paste(200)
+    yield "  entering them", paste(act="enter", **{f"person-{number}": key for number, key in enumerate(keys)})
+    yield "  its undo", _undo(office)
+
+
+def _final_records(app: Intranet, size: int) -> list[int]:
+    """Add that many final records, five for each branch, and return their ids."""
+    with app.app_context():
+        kinds = dict(db.session.execute(select(Kind.key, Kind.id)).all())
+        branch_ids = [branch.id for branch in db.session.scalars(branches())]
+        numbers = [(100_000 + number, branch_ids[number // 5], number % 5) for number in range(size)]
+        add_records(numbers, kinds, members_by_branch(), {})
+        db.session.commit()
+    return [key for key, _, _ in numbers]
+
+
+def platform(app: Intranet, size: int) -> Steps:
+    yield "platform ticks", _post(_signed_in(app, "zhou"), "/duties/platform", chosen=_final_records(app, size))
+
+
+def archive(app: Intranet, size: int) -> Steps:
+    office = _signed_in(app, "zhou")
+    with app.app_context():
+        records = select(Meeting.id).filter_by(state=MeetingState.FINAL, source=Source.HERE)
+        meeting_ids = db.session.scalars(records.limit(size)).all()
+    page = office.post("/meetings/many", chosen=meeting_ids, act="archive")
+    yield "archiving records", _post(office, "/meetings/many/archive", **page.form("/meetings/many/archive")["fields"])
+    yield "  its undo", _undo(office)
+
+
+def merger(app: Intranet, size: int) -> Steps:
+    branch_id, _ = _grow_branch(app, size)
+    with app.app_context():
+        successor_id = unit("东二").id
+        db.session.execute(update(Unit).filter_by(parent_id=branch_id).values(short_name="原" + Unit.short_name))
+        db.session.commit()
+    office, path = _signed_in(app), f"/units/{branch_id}/end"
+    yield "a merger, by members", _post(office, path, successor_id=successor_id, on=str(eve(today())), basis="批复")
+    yield "  its undo", _post(office, f"{path}/withdrawal")
+
+
+def grants(app: Intranet, size: int) -> Steps:
+    for _, step in slips(app, size):
+        step()
+    with app.app_context():
+        account_ids = db.session.scalars(select(Account.id).order_by(Account.id.desc()).limit(size)).all()
+    yield (
+        "slips again",
+        _post(_signed_in(app, "axi"), "/accounts/slips", 200, chosen=account_ids, valid_slips="replace"),
+    )
+    fields = {"accounts": account_ids, "role": "recorder", "unit_id": 0, "since": str(today()), "reason": "换届"}
+    yield "roles for many", _post(_signed_in(app, "aan"), "/accounts/grants", **fields)
+
+
+def applications(app: Intranet, size: int) -> Steps:
+    with app.app_context():
+        office = account("zhou")
+        round_ = planned_round("测速", rubric_of(22, office), bring_in_judges()[:7], open_places(size))
+        advance(reload_round(round_), version=round_.version, by=office, at=now())
+        applied = update(Station).filter_by(round_id=round_.id).values(state=StationState.APPLIED)
+        station_ids = db.session.scalars(applied.returning(Station.id)).all()
+        path = f"/rounds/{round_.id}/stations/moves"
+        db.session.commit()
+    seen = ",".join(f"{key}:1" for key in station_ids)
+    yield "approving applications", _post(_signed_in(app, "zhou"), path, chosen=station_ids, seen=seen, act="pass")
+
+
+def publication(app: Intranet, size: int) -> Steps:
+    """Publish ticked drafts. The request writes the first portion, and the worker the others."""
+    with app.app_context():
+        coming = select(Event.id).where(Event.day > today(), Event.state == EventState.PUBLISHED).limit(size)
+        drafts = update(Event).where(Event.id.in_(coming)).values(state=EventState.DRAFT, published_at=None)
+        versions = dict(db.session.execute(drafts.returning(Event.id, Event.version)).all())
+        db.session.commit()
+    seen = {f"seen-{key}": version for key, version in versions.items()}
+    yield "publishing events", _post(_signed_in(app), "/calendar/manage", chosen=[*versions], act="publish", **seen)
+
+
 def _import(app: Intranet, label: str, kind: str, content: bytes) -> Steps:
     office = _signed_in(app)
     path = post_file(office, kind, content).location
@@ -316,6 +425,14 @@ JOBS = {
     "groups": Job(groups, 10),
     "waivers": Job(waivers, 30),
     "slips": Job(slips, 10),
+    "grants": Job(grants, 10),
+    "visits": Job(visits, 20),
+    "participants": Job(participants, 20),
+    "platform": Job(platform, 50),
+    "archive": Job(archive, 5),
+    "merger": Job(merger, 30),
+    "applications": Job(applications, 12),
+    "publication": Job(publication, 300),
     "minutes": Job(minutes, 1000),
     "stations": Job(stations, 100),
     "sheet": Job(long_sheet, 2001),
