@@ -25,9 +25,12 @@ from xiqiao.core.db import db
 from xiqiao.demo.appraisal import make_rounds
 from xiqiao.demo.calendar import CalendarMaker
 from xiqiao.demo.installing import add_work
+from xiqiao.demo.meetings import hold_members_meeting
 from xiqiao.demo.random_township import TownshipMaker
+from xiqiao.demo.record_maker import RecordMaker
 from xiqiao.demo.township import CAST, open_cast_account
 from xiqiao.meetings.duties.queries import late_duties
+from xiqiao.meetings.votes.enums import Outcome
 from xiqiao.members.facts import contradictions
 from xiqiao.members.models import Member, Sex
 from xiqiao.members.register.derived_columns import update_derived_columns
@@ -134,3 +137,9 @@ def test_copied_demo_series_has_the_same_events_as_a_planned_series(context, mon
     )
     _, planned, copied = (set(db.session.execute(rows.where(Event.unit_id == branch.id))) for branch in units)
     assert copied == planned != set()
+
+
+def test_rejected_motion_of_the_large_demo_passes_the_check_of_its_text(context):
+    maker = RecordMaker(person("feng"), unit("东一"), now())
+    meeting = hold_members_meeting(maker, ago(20), is_rejected=True)
+    assert (meeting.is_open, [vote.outcome for vote in meeting.votes]) == (False, [Outcome.FAILED])
