@@ -11,6 +11,7 @@ from sqlalchemy.engine import make_url
 
 from tests.accounts.access import disable, end_role, give, grant_of
 from tests.appraisal.rounds.helpers import loaded, scoring
+from tests.members.people import enter
 from tests.organisation.helpers import end
 from tests.support import engines
 from tests.support.cast import account, member, one, unit
@@ -34,6 +35,7 @@ from xiqiao.calendar.feeds.models import FeedKind
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role
+from xiqiao.members.facts import FactKind
 from xiqiao.operations.backups import databases, replacing
 from xiqiao.operations.backups.actions import create_backup
 from xiqiao.operations.backups.restore import restore
@@ -115,6 +117,18 @@ def test_revoked_access_stays_revoked_and_the_rest_stays_valid(run, in_db, visit
             assert [bool(card_of(code)) for code in (revoked_card, kept_card, later_card)] == [False, True, False]
             assert first_error() is None
     browser.open("/me", status=303)
+
+
+def test_members_who_left_after_the_backup_get_neither_account_nor_card_back(run, in_db):
+    cards = in_db(lambda: (new_card("何炳坤"), new_card("麦小苗")))
+    backup = in_db(create_backup)
+    in_db(lambda: enter(member("何炳坤"), FactKind.DIED, str(ago(1))))
+    for _ in range(2):
+        output = restored(run, backup)
+        assert ("停用的账号：hebo。" in output, "个人卡：1 个" in output) == (True, True)
+        with in_db:
+            assert [account(login).is_active for login in ("hebo", "mai")] == [False, True]
+            assert [bool(card_of(code)) for code in cards] == [False, True]
 
 
 def test_roles_that_a_merger_ended_come_back_but_not_those_revoked_before(run, in_db):

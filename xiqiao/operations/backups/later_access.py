@@ -4,7 +4,7 @@ Either database may have the schema of an earlier release, so their tables are r
 """
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -14,7 +14,7 @@ from xiqiao.accounts.models import HERE
 from xiqiao.audit.record import TABLE as LOG
 from xiqiao.core.clock import now, today
 from xiqiao.core.roles import ESSENTIAL, OFFICE, Role
-from xiqiao.members.models import Standing
+from xiqiao.members.models import PRESENT, Standing
 from xiqiao.operations.backups.databases import last_id, set_last_id
 
 Values = dict[str, Any]
@@ -40,11 +40,12 @@ PASSWORDS = AccessKind(
 )
 ACCOUNTS = AccessKind("停用的账号", "account", "public_id", ("disabled_at", "disabled_reason"))
 GRANTS = AccessKind("终止的授权", "role_grant", "given_at", ("ended_at", "ended_reason", "is_suspended"))
+CARDS = AccessKind("作废的个人卡", "personal_card", "nonce", ("revoked_at", "revoked_reason"))
 KINDS = (
     PASSWORDS,
     ACCOUNTS,
     GRANTS,
-    AccessKind("作废的个人卡", "personal_card", "nonce", ("revoked_at", "revoked_reason")),
+    CARDS,
     AccessKind("停用的日历订阅", "feed", "nonce", ("revoked_at",)),
     AccessKind("用过的激活条", "activation_slip", "digest", ("used_at",)),
     AccessKind("作废的激活条", "activation_slip", "digest", ("is_void",)),
@@ -52,6 +53,8 @@ KINDS = (
     AccessKind("作废的评委条", "judge_slip", "nonce", ("void_at", "void_reason")),
     AccessKind("关闭的传照片二维码", "meeting_phone_upload", "nonce", ("closed_at", "closed_because")),
 )
+#: Access that needs its member in one of these standings. A restore undoes a departure, so it ends the access instead.
+NEEDED_STANDINGS = {ACCOUNTS: HERE, CARDS: PRESENT}
 #: Tables whose printed codes are derived from the id alone.
 PRINTED = ("route", "place", "event", "judge", "station")
 #: Each of these sets of roles must keep a holder who can sign in.
@@ -71,6 +74,11 @@ class AccessState:
         """Return whether that database has this state's last entry. It has not if an earlier backup was restored."""
         stored_hash = connection.scalar(select(LOG.c.hash).filter_by(seq=self.last_entry["seq"]))
         return bool(stored_hash == self.last_entry["hash"])
+
+    def has_left(self, row: Values, standings: Collection[Standing]) -> bool:
+        """Return whether this account or card has a member, who is in none of these standings."""
+        member = self.rows["member"].get(row["member_id"])
+        return member is not None and Standing(member["standing"]) not in standings
 
     def follows(self, earlier: "AccessState") -> bool:
         """Return whether this is a later state of the same installation. Either sign will do: clocks may be wrong."""
@@ -142,6 +150,10 @@ def _changes(kind: AccessKind, earlier: AccessState, later: Sequence[AccessState
                 break
         else:
             continue
+        standings = NEEDED_STANDINGS.get(kind)
+        if standings and state.has_left(new_row, standings) and not earlier.has_left(row, standings):
+            end, reason = kind.columns
+            new_row = new_row | {end: new_row[end] or now(), reason: new_row[reason] or "恢复备份以前已不在册"}
         if kind is PASSWORDS:
             is_changed = any(new_row[name] != row[name] for name in ("password_hash", "totp_secret"))
         else:
@@ -168,15 +180,9 @@ def _obstacles_by_holder(
     """Yield, for each holder of these roles who can sign in, the changes that would shut the holder out."""
     for grant in earlier.rows["role_grant"].values():
         account = earlier.rows["account"][grant["account_id"]]
-        member = earlier.rows["member"].get(account["member_id"])
         is_open = not (grant["ended_at"] or grant["delegated_from_id"] or account["disabled_at"])
         is_due = grant["since"] <= today() <= (grant["until"] or today())
-        if (
-            grant["role"] not in roles
-            or not is_open
-            or not is_due
-            or (member and Standing(member["standing"]) not in HERE)
-        ):
+        if grant["role"] not in roles or not is_open or not is_due or earlier.has_left(account, HERE):
             continue
         own = [change for change in changes if change.row is account or change.row is grant]
         passwords = [change for change in own if change.kind is PASSWORDS and _has_own_password(change.values)]

@@ -159,7 +159,7 @@ def _later_access(backup: Backup, earlier: AccessState) -> tuple[list[AccessStat
     others.sort(key=lambda state: (state.last_entry["at"], state.last_entry["seq"]), reverse=True)
     return present + others, "" if is_known else (
         f"注意：读不到 {local(max(known_until)):%Y-%m-%d %H:%M} 以后的数据。那以后改过的密码和动态口令，"
-        "停用的账号，终止的授权，作废的个人卡、日历订阅、激活条和评委条都无从知道，原来的又能用，请再办一次。"
+        "停用的账号，不在册的党员，终止的授权，作废的个人卡、日历订阅、激活条和评委条都无从知道，原来的又能用，请再办一次。"
     )
 
 
