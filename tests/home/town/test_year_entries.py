@@ -9,7 +9,7 @@ from openpyxl import load_workbook
 from tests.appraisal.results.helpers import DECIDED, MINUTE, change, concluded, settled
 from tests.appraisal.rounds.helpers import loaded_station
 from tests.matters.telling import LINE, accepted, done, edit, joined, load, rated, reported
-from tests.organisation.helpers import end
+from tests.organisation.helpers import branch, end
 from tests.outreach.telling import arranged, heard, themed
 from tests.support.cast import unit
 from tests.support.days import soon, stop_clock
@@ -19,6 +19,7 @@ from xiqiao.core.clock import start_of_day, today
 from xiqiao.core.db import db
 from xiqiao.matters.models import MatterOrigin
 from xiqiao.matters.projects.actions import propose
+from xiqiao.organisation.models import UnitKind
 
 YEAR = today().year
 
@@ -43,6 +44,17 @@ def test_notes_are_listed_by_village_without_their_text_and_equal_the_years_coun
     ]
     assert "写下驻点记录2条" in office.open("/meetings/books/1")
     assert logged("access.list_exported") == [f"周小敏下载了{YEAR}年驻点记录，2 行"]
+
+
+@pytest.mark.both_engines
+def test_notes_keep_their_village_after_two_mergers(visitor, context):
+    office = visitor("lin")
+    heard().made_on = date(YEAR - 1, 12, 31)
+    before = rows_of(office, "outreach", YEAR - 1)
+    third = branch("樵南村", "西樵镇", UnitKind.VILLAGE)
+    end(unit("樵东村"), unit("樵西村"))
+    end(unit("樵西村"), third)
+    assert (rows_of(office, "outreach", YEAR - 1), before[0][0]) == (before, "樵东村")
 
 
 def test_note_whose_matter_was_joined_twice_has_the_state_of_the_last(visitor, context):
