@@ -22,7 +22,7 @@ from xiqiao.imports.importers import Action, importers
 #: A year that the demonstration has not planned.
 YEAR = today().year + 3
 MATRIX = f"""东一党支部{YEAR}年“三会一课”计划
-月份,支委会,党课,主题党日
+月份,党员大会,党课,主题党日
 1月,"1.政治学习
 2.研究1月工作",/,迎新春 送温暖
 2月,"1.政治学习
@@ -42,7 +42,7 @@ def new_events(batch):
 
 def test_imported_row_with_only_a_month_adds_its_text_to_the_event_of_a_series(repeat):
     months = {"since": date(YEAR, 1, 1), "until": date(YEAR, 2, 28), "on": date(YEAR - 1, 12, 1)}
-    keys = [repeat(**months).id, repeat(**months, title="支委会", kinds=("committee_meeting",)).id]
+    keys = [repeat(**months).id, repeat(**months, title="党员大会", kinds=("members_meeting",)).id]
 
     def contents():
         return [event.own_topic or event.content for key in keys for event in events_of(one(Series, id=key))]

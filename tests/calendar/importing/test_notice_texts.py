@@ -108,10 +108,17 @@ def test_preview_marks_and_counts_only_the_texts_that_everybody_reads_at_once(re
     assert all(words in warnings_of(batch)["主题和内容"] for words in ("1 项", "不登录也看得到"))
 
 
-def test_preview_quotes_the_subjects_that_enter_a_published_committee_meeting(repeat):
-    events_of(repeat(**FIRST_QUARTER))[0].kinds = [kind_of("committee_meeting")]
-    batch = plan_of_clerk(f"{YEAR}年计划\n月份,类别,标题\n1月,支委会,研究处分\n2月,支委会,草稿\n2月,主题党日,读书")
-    assert "马上公开：“研究处分”。" in warnings_of(batch)["支委会"]
+def test_import_adds_subjects_to_a_committee_meeting_only_while_they_are_not_public(repeat):
+    series = repeat(**FIRST_QUARTER)
+    _, draft, invited = events = events_of(series)
+    for event in events:
+        event.kinds = [kind_of("committee_meeting")]
+    draft.state, draft.published_at = EventState.DRAFT, None
+    invited.audience = Audience.INVITED
+    batch = plan_of_clerk(f"{YEAR}年计划\n月份,类别,标题\n1月,支委会,研究处分\n2月,支委会,换届\n3月,支委会,评优")
+    assert ["这一行不导入" in str(row.changed) for row in staged_rows(batch)] == [True, False, False]
+    confirmed(batch)
+    assert [event.content for event in events_of(series)] == ["", "换届", "评优"]
 
 
 def test_preview_of_a_revised_plan_advises_withdrawing_the_earlier_import(repeat):
