@@ -44,7 +44,7 @@ from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member
 from xiqiao.operations.repairs import repair_stored_data
 from xiqiao.resources.actions import add_resource
-from xiqiao.resources.models import Place, PlaceKind
+from xiqiao.resources.models import Lecturer, Place, PlaceKind, Route
 
 pytestmark = pytest.mark.usefixtures("context")
 
@@ -198,14 +198,38 @@ def test_series_loses_nothing_of_the_imported_days(draw_series):
     )
     confirmed(plan_of_office("\n".join(lines)))
     days = {"since": FIRST_QUARTER["since"], "until": FIRST_QUARTER["until"]}
-    plan_series(draw_series("西樵镇", units=["东一"], **days), by=account("lin"), at=now(), today=FIRST_QUARTER["on"])
+    first_series = draw_series("西樵镇", units=["东一"], **days)
+    plan_series(first_series, by=account("lin"), at=now(), today=FIRST_QUARTER["on"])
     imported = select(Event.day).where(Event.batch_id.is_not(None)).order_by(Event.day)
-    assert [day.month for day in db.session.scalars(imported)] == [1, 2, 3]
+    assert [day.month for day in db.session.scalars(imported)] == [1, 3]
+    assert [event.contact_phone for event in events_of(first_series)] == ["", "075786800000", ""]
     series = draw_series("西樵镇", units=["东二"], **days)
     series.is_for_all_branches = True
     plan_series(series, by=account("lin"), at=now(), today=FIRST_QUARTER["on"])
-    assert [day.month for day in db.session.scalars(imported)] == [2]
+    assert db.session.scalars(imported).all() == []
     assert guide_of(YEAR, 1).acts == "原计划时间：09:00–11:00\n原计划地点：文化中心\n联系人：陈一"
+
+
+@pytest.mark.both_engines
+def test_series_takes_lecturer_and_route_of_an_imported_day_and_books_no_lecturer_twice(draw_series):
+    db.session.execute(update(Series).values(until=ago(1)))
+    confirmed(plan_of_office(f"{YEAR}年主题党日计划\n日期,活动主题,承办单位\n1月5日,迎新春,东一\n2月5日,读书,樵东村"))
+    lecturer = db.session.scalars(select(Lecturer)).first()
+    route = Route(name="红色西樵", theme="", search_key="红色西樵")
+    db.session.add(route)
+    for twin in db.session.scalars(select(Event).where(Event.batch_id.is_not(None))).all():
+        twin.lecturer, twin.route, twin.cost = lecturer, route, "党费"
+    series = draw_series("樵东村", units=["东一", "东二"], since=FIRST_QUARTER["since"], until=FIRST_QUARTER["until"])
+    series.is_for_all_branches = True
+    plan_series(series, by=account("lin"), at=now(), today=FIRST_QUARTER["on"])
+    assert db.session.scalars(select(Event).where(Event.batch_id.is_not(None))).all() == []
+    days = [(day.lecturer_id, day.route_id, day.cost, day.content) for day in events_of(series, "东一")]
+    assert days == [
+        (lecturer.id, route.id, "党费", ""),
+        (None, route.id, "党费", f"讲师：{lecturer.name}"),
+        (None, None, "", ""),
+    ]
+    assert events_of(series, "东二")[0].route_id is None
 
 
 @pytest.mark.both_engines

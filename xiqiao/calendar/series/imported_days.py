@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from datetime import date, datetime
 
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from xiqiao.audit.record import audit_log
 from xiqiao.calendar.days.recurrence import Occurrence
@@ -16,9 +16,12 @@ from xiqiao.calendar.models import OPEN_STATES, PARTY_DAY, Audience, Event, Even
 from xiqiao.calendar.queries import WHOLE_EVENTS
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import at_minute
-from xiqiao.core.db import db
+from xiqiao.core.db import count_where, db
 from xiqiao.core.display.formatting import shortened
 from xiqiao.organisation.queries import ids_inside
+
+#: Columns that the days of the series take from an imported day, if it has them.
+_COPIED = ("lecturer_id", "route_id", "online", "teaching", "cost", "contact_phone")
 
 
 def replace_imported_days(series: Series, dates: Sequence[Occurrence], *, by: Person, at: datetime) -> None:
@@ -51,30 +54,39 @@ def _is_same_day(twin: Event, occurrence: Occurrence) -> bool:
 
 def _can_replace(series: Series, twin: Event) -> bool:
     """Return whether the series reaches all people of an imported day, which has nothing that `_hand_over` omits."""
-    extras = twin.co_holders, twin.lecturer_id, twin.route_id, twin.artworks_until, twin.guest
-    return not any((*extras, twin.online, twin.teaching, twin.cost, twin.contact_phone)) and all(
+    return not (twin.co_holders or twin.artworks_until or twin.guest) and all(
         unit in series.units or (series.is_for_all_branches and series.unit.contains(unit))
         for unit in twin.units_as(Part.AUDIENCE)
     )
 
 
 def _hand_over(twin: Event, series: Series, nominal: date, *, by: Person, at: datetime) -> bool:
-    """Give the texts of an imported day to the series' days of the same people. Return whether there are any."""
+    """Give the plan of an imported day to the series' days of the same people. Return whether there are any."""
+    paths = [series.unit.path] if twin.layer is Layer.TOWN else [unit.path for unit in twin.units_as(Part.AUDIENCE)]
+    is_reached = Event.series_id == series.id, Event.nominal == nominal, Event.unit_id.in_(ids_inside(paths))
+    count = count_where(Event, *is_reached)
+    if not count:
+        return False
     is_bare = BARE_PARTY_DAY.fullmatch(twin.title) or is_said(twin.title, series.title)
     title = "" if is_bare else twin.title
     topic = twin.own_topic or title
     lines = [twin.content, *_differing_details(twin, series)]
+    values = {name: value for name in _COPIED if (value := getattr(twin, name))}
+    if twin.contact_phone:
+        values["contact"] = twin.contact
+    if twin.lecturer and count > 1:  # nobody speaks at several branches at once
+        lines.append(f"讲师：{twin.lecturer.name}")
+        del values["lecturer_id"]
+    if values:
+        db.session.execute(update(Event).where(*is_reached).values(values))
     if twin.layer is Layer.TOWN and topic and guide_of(nominal.year, nominal.month) is None:
         texts = {"topic": topic, "acts": _joined([title, *lines], beside=topic)}
         publish_guide(save_guide(nominal.year, nominal.month, texts, version=None, by=by), by=by, at=at)
         return True
-    paths = [series.unit.path] if twin.layer is Layer.TOWN else [unit.path for unit in twin.units_as(Part.AUDIENCE)]
-    of_date = select(Event).filter_by(series_id=series.id, nominal=nominal)
-    events = db.session.scalars(of_date.where(Event.unit_id.in_(ids_inside(paths)))).all()
-    for event in events:
+    for event in db.session.scalars(select(Event).where(*is_reached)).all():
         event.own_topic = shortened(topics_text(event.own_topic, topic), 60)
         event.content = _joined([event.content, topic, title, *lines], beside=event.own_topic)
-    return bool(events)
+    return True
 
 
 def _differing_details(twin: Event, series: Series) -> Iterator[str]:
@@ -82,7 +94,8 @@ def _differing_details(twin: Event, series: Series) -> Iterator[str]:
         yield f"原计划时间：{time_text(twin)}"
     if twin.place_label not in ("", series.place_words):
         yield f"原计划地点：{twin.place_label}"
-    if twin.contact not in ("", series.contact, twin.created_by_name):  # the last is the import's default
+    is_known = twin.contact in ("", series.contact, twin.created_by_name)  # the last is the import's default
+    if not (is_known or twin.contact_phone):
         yield f"联系人：{twin.contact}"
 
 
