@@ -118,9 +118,13 @@ def staged_transfers(app: Intranet, size: int) -> str:
     return path
 
 
+def _confirmation(office: Visitor, path: str) -> Callable[[], TestResponse]:
+    return _post(office, f"{path}/confirm", **office.open(path).form(f"{path}/confirm")["fields"])
+
+
 def transfers(app: Intranet, size: int) -> Steps:
     office, path = _signed_in(app), staged_transfers(app, size)
-    yield "transfers by a roster", _post(office, f"{path}/confirm")
+    yield "transfers by a roster", _confirmation(office, path)
     yield "  their roll-back", _post(office, f"{path}/roll-back")
 
 
@@ -377,7 +381,7 @@ def _import(app: Intranet, label: str, kind: str, content: bytes) -> Steps:
     office = _signed_in(app)
     path = post_file(office, kind, content).location
     yield f"{label}: reading", partial(read, app, path)
-    yield "  confirming " + label, _post(office, f"{path}/confirm")
+    yield "  confirming " + label, _confirmation(office, path)
 
 
 def long_sheet(app: Intranet, size: int) -> Steps:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 import random
+import re
 import shutil
 import subprocess
 import sys
@@ -153,26 +154,26 @@ def confirmed(office: Browser, content: bytes, others: Others) -> tuple[str, dic
         sent = office.upload("/imports/members/new", content, "名册.xlsx", day="2026-1-1")
         batch = done(sent).headers["location"]
     with others.during(steps, "staged"):
-        wait_for(office, batch)
+        seal = wait_for(office, batch)
     with others.during(steps, "compared"):
-        done(office.post(f"{batch}/answers"))
-        wait_for(office, batch)
+        done(office.post(f"{batch}/answers", **seal))
+        seal = wait_for(office, batch)
     with others.during(steps, "confirmed"):
-        done(office.post(f"{batch}/confirm"))
+        done(office.post(f"{batch}/confirm", **seal))
     return batch, steps
 
 
 def import_roster(office: Browser, content: bytes) -> None:
     """Upload a roster, wait for its preview, and confirm it."""
     batch = done(office.upload("/imports/members/new", content, "名册.xlsx", day="2026-1-1")).headers["location"]
-    wait_for(office, batch)
-    done(office.post(f"{batch}/confirm"))
+    done(office.post(f"{batch}/confirm", **wait_for(office, batch)))
 
 
-def wait_for(office: Browser, batch: str) -> None:
-    """Wait until the worker has read the list."""
-    while 'id="progress"' in office.get(batch).text:
+def wait_for(office: Browser, batch: str) -> dict[str, str]:
+    """Wait until the worker has read the list, and return the field that names its preview."""
+    while 'id="progress"' in (page := office.get(batch).text):
         time.sleep(0.2)
+    return dict(re.findall(r'name="(drawn_from)"[^>]* value="(\w+)"', page))
 
 
 def exported(office: Browser, others: Others) -> Step:

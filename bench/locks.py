@@ -27,7 +27,7 @@ from bench.bulk_jobs import JOBS, Job, staged_transfers
 from bench.client import Browser
 from bench.data import installation, kept_installation
 from bench.engines import chosen_engine, copied, on_engine
-from bench.importing import done
+from bench.importing import done, wait_for
 from bench.report import mark
 from bench.rounds import bring_in_judges, fill_crowd, open_places
 from bench.saving import crowd
@@ -157,7 +157,7 @@ def _measure_judge(settings: Settings) -> None:
         judge, office = Browser(server.port, login), Browser(server.port, "lin", timeout=300)
         mark_seconds(judge, *next(marks))  # compiles its statements and templates
         until_at_rest(server.process.pid)
-        confirmation = pool.submit(office.post, f"{batch}/confirm")
+        confirmation = pool.submit(office.post, f"{batch}/confirm", **wait_for(office, batch))
         times = []
         while wait([confirmation], timeout=0.2).not_done:
             times.append(mark_seconds(judge, *next(marks)))  # raises if the mark is refused

@@ -63,9 +63,9 @@ def a_suggestion(_known: Known) -> dict[str, str]:
     return {"form_key": new_key(), "text": TEXT, "page": "/"}
 
 
-def a_leave(_known: Known) -> dict[str, str]:
+def a_leave(known: Known) -> dict[str, str]:
     """Another reason each time: the same answer again would write nothing."""
-    return {"form_key": new_key(), "answer": "excused", "reason": new_key()}
+    return {"form_key": new_key(), "answer": "excused", "reason": new_key(), "hours": known["hours"]}
 
 
 def an_autosave(known: Known) -> dict[str, str]:

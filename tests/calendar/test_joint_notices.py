@@ -38,7 +38,12 @@ def invite(own_day=DAY):
 
 def decide(clerk, path, act="join", guest="东一"):
     own_id = db.session.scalar(select(PAIR.own_id).where(PAIR.unit_id == unit(guest).id))
-    values = {"act": act, "guest": unit(guest).id, "own": own_id}
+    values = {
+        "act": act,
+        "guest": unit(guest).id,
+        "own": own_id,
+        "hours": str(loaded(int(path.rpartition("/")[2])).hours),
+    }
     if act == "decline":
         forms = (form["fields"] for form in clerk.open(path).document.forms)
         values = next(

@@ -87,7 +87,7 @@ def test_bulk_move_invalidates_replies_and_its_undo_restores_them(visitor, party
     def reminders():
         return re.findall(rf'>(\w+)</span>\s*<a href="{path}"', hebo.open("/calendar/bell").html)
 
-    hebo.post(f"{path}/reply", answer="attend")
+    hebo.fill_in(path, f"{path}/reply", answer="attend")
     assert is_counted()
     act_url = move_all(zhou, loaded(party_day[0]))
     assert (is_counted(), reminders()) == (False, ["已改期"])

@@ -57,12 +57,14 @@ def test_invalid_late_or_unwanted_reply_is_refused_with_a_message(visitor):
     for event, fields, sentence in (
         (meeting, {"answer": "excused", "reason": "长" * 101}, "最多 100 个字"),
         (meeting, {"answer": "maybe"}, "答复"),
+        (meeting, {"hours": None}, "请按新的时间再答复。"),
         (published(wants_reply=True, day=soon(-1)), {"hours": "earlier"}, "活动已经开始，不能再回复。"),
         (published(), {}, "这次活动不用回复。"),
         (activity(wants_reply=True), {}, "这次活动不用回复。"),
         (published("东二", wants_reply=True), {}, "这次活动没有通知何炳坤。"),
     ):
-        assert sentence in hebo.post(path_of(event, "reply"), status=422, **{"answer": "attend"} | fields)
+        usual = {"answer": "attend", "hours": str(event.hours)}
+        assert sentence in hebo.post(path_of(event, "reply"), status=422, **usual | fields)
 
 
 def test_event_page_shows_the_state_after_sign_up_waitlisting_and_withdrawal(visitor):
@@ -82,7 +84,9 @@ def test_event_page_shows_the_state_after_sign_up_waitlisting_and_withdrawal(vis
 def test_account_without_a_member_cannot_reply(visitor):
     event = published("西樵镇", wants_reply=True)
     assert path_of(event, "reply") not in visitor("gu").open(path_of(event))
-    assert "没有和党员对上" in visitor("gu").post(path_of(event, "reply"), status=422, answer="attend")
+    assert "没有和党员对上" in visitor("gu").post(
+        path_of(event, "reply"), status=422, answer="attend", hours=str(event.hours)
+    )
 
 
 # -- the recorder
@@ -124,7 +128,7 @@ def test_stale_reply_list_cannot_add_or_withdraw_sign_ups_after_a_move(visitor):
     event, feng = activity(), visitor("feng")
     path, (hebo,) = path_of(event, "sign-ups"), ticks("何炳坤")
     out = f"{path}/{hebo}/withdrawal"
-    assert "这个人没有报名。" in feng.post(out)
+    assert "这个人没有报名。" in feng.post(out, hours=str(event.hours))
     page = feng.open(path_of(event, "replies"))
     put_off(event, soon(8))
     asked = feng.submit(page, path, status=422, names="何炳坤")
@@ -185,7 +189,7 @@ def test_recorder_can_enter_replies_and_arrivals_only_for_own_branch_members(vis
     feng = visitor("feng")
     for path, act in ((path_of(shared, "replies"), "attend"), (path_of(shared, "arrivals"), "arrive")):
         feng.post(path, status=422, chosen=other, act=act)
-        feng.post(path, status=303, chosen=[own, other], act=act)
+        feng.post(path, status=303, chosen=[own, other], act=act, hours=str(shared.hours))
     assert (list(replies(shared)), came(shared)) == ([own], {"何炳坤"})
     visitor("wen").post(path, chosen=other, act="arrive", status=303)
     assert " 1 已到" in feng.open(path).words
@@ -224,8 +228,8 @@ def test_co_hosting_branch_manages_sign_ups_only_for_its_own_members(visitor):
     rows(SignUp, event)[0].promoted_at = now()
     feng, path = visitor("feng"), path_of(event, "sign-ups")
     assert "谭永福" not in feng.open(path_of(event, "replies"))
-    assert "只能代本单位的党员报名" in feng.post(path, names="何炳坤、苏雪梅")
-    feng.post(f"{path}/{member('谭永福').id}/withdrawal", status=404)
+    assert "只能代本单位的党员报名" in feng.post(path, names="何炳坤、苏雪梅", hours=str(event.hours))
+    feng.post(f"{path}/{member('谭永福').id}/withdrawal", status=404, hours=str(event.hours))
 
 
 # -- arrivals and paper
@@ -270,6 +274,7 @@ def test_stale_arrival_form_does_not_overwrite_a_newer_leave(visitor):
     assert {"参加", "请假"}.isdisjoint(page.document.texts["button"])
     excuse(event, "何炳坤", is_copied=True)
     feng.submit(page, path, chosen=ticks("何炳坤", "潘秀珍"), act="arrive")
+    feng.fill_in(path, chosen=ticks("何炳坤"), act="arrive", seen=None)
     assert ("何炳坤刚请了假" in feng.open(path), came(event)) == (True, {"潘秀珍"})
     feng.fill_in(path, chosen=ticks("何炳坤", "罗耀祥"), act="arrive")
     assert came(event) == {"潘秀珍", "何炳坤", "罗耀祥"}
@@ -287,7 +292,7 @@ def test_notice_names_the_limit_and_the_clerk_is_asked_to_tell_a_promoted_member
     assert "，名额 1 人" in feng.open(f"{path}/text")
     assert "请告诉本人" not in feng.open(f"{path}/replies")
     for leaving, promoted in (("何炳坤", "李丽华"), ("李丽华", "潘秀珍")):
-        feng.post(f"{path}/sign-ups/{member(leaving).id}/withdrawal")
+        feng.post(f"{path}/sign-ups/{member(leaving).id}/withdrawal", hours=str(event.hours))
         assert f"请告诉本人：{promoted}。" in feng.open(f"{path}/replies")
 
 

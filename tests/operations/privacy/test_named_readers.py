@@ -19,10 +19,10 @@ def test_reason_for_a_leave_names_the_readers_of_the_record(visitor, in_db, monk
     event_id = in_db(lambda: published(day=soon(0), wants_reply=True, kinds=("members_meeting",)).id)
     writer = visitor("hebo") if has_account else visitor()
     url = f"{'/calendar' if has_account else in_db(card_path)}/events/{event_id}"
-    writer.post(f"{url}/reply", answer="excused")
+    writer.fill_in(url, f"{url}/reply", answer="excused")
     page = writer.open(url)
     assert (LEAVE_HINT in page, "看不到" in page.words, "住院" in page) == (True, False, False)
-    writer.post(f"{url}/reply", answer="excused", reason="去顺德送货")
+    writer.fill_in(url, f"{url}/reply", answer="excused", reason="去顺德送货")
     assert LEAVE_HINT in visitor("feng").open(f"/calendar/events/{event_id}/replies")
 
     stop_clock(monkeypatch, at(soon(0), "18:00"))

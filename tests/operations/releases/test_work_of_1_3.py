@@ -76,7 +76,7 @@ def test_paper_sheet_gets_its_second_copy_and_an_excessive_deduction_keeps_its_p
 
 def test_published_party_day_keeps_its_answers_and_takes_new_ones(visitor):
     clerk = visitor("feng")
-    clerk.post(f"{PARTY_DAY}/reply", answer="attend", status=303)
+    clerk.fill_in(PARTY_DAY, f"{PARTY_DAY}/reply", answer="attend")
     words = clerk.open(f"{PARTY_DAY}/replies").words
     for row in ("2 参加 1 请假 7 未回复", "何炳坤 参加", "冯月好 参加", "麦小苗 请假（值班）"):
         assert row in words

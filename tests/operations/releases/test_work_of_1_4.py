@@ -53,7 +53,7 @@ def test_notice_still_lists_the_branchs_answers_without_their_reasons(visitor, i
     card = "/c/" + in_db(lambda: issue_card(member("李丽华"), by=account("lin"), at=now()).code)
     phone = visitor()
     phone.fill_in(card, f"{card}/remembrance")
-    phone.post(f"{card}/events/{PARTY_DAY}/reply", answer="attend", status=303)
+    phone.fill_in(card, f"{card}/events/{PARTY_DAY}/reply", answer="attend")
     notice = phone.open("/p/" + in_db(lambda: db.session.get_one(Event, PARTY_DAY).uid))
     assert [words in notice for words in ("何炳坤", "麦小苗", "值班")] == [True, True, False]
     words = visitor("feng").open(f"/calendar/events/{PARTY_DAY}/replies").words

@@ -48,12 +48,8 @@ def remove_ticked_arrivals(event: Event) -> str:
 
 def _on_unseen_leave(event: Event, members: Sequence[Member]) -> list[Member]:
     """Return the members who asked for leave after the page was rendered, so that 全选 could not leave them out."""
-    rendered_at = request.form.get("seen")
-    return [
-        row.member
-        for row in replies.summary_of(event, members).excused
-        if rendered_at and row.at.isoformat() > rendered_at
-    ]
+    rendered_at = request.form.get("seen", "")
+    return [row.member for row in replies.summary_of(event, members).excused if row.at.isoformat() > rendered_at]
 
 
 def _recorded_as_absent(attendance: AttendanceList, members: Sequence[Member], arrived_ids: set[int]) -> list[Member]:
