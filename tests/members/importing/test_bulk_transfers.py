@@ -3,6 +3,8 @@
 import pytest
 from sqlalchemy import select
 
+from tests.calendar.answers import activity
+from tests.calendar.helpers import published
 from tests.imports.books import book
 from tests.imports.staged import read_now, taken_in
 from tests.support.batches import rolled_back
@@ -10,7 +12,9 @@ from tests.support.cast import account, member, unit
 from tests.support.days import soon
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.audit.models import Entry
+from xiqiao.calendar.models import Answer, Reply, SignUp
 from xiqiao.calendar.replies import seats
+from xiqiao.calendar.replies.actions import reply
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.batches.actions import confirm
@@ -30,9 +34,14 @@ def rows_of(model, *conditions, without=()):
 
 
 def register():
-    """Return the members, their accounts and roles, and the valid facts without the marks of their entry."""
+    """Return the members, their accounts, roles, replies and seats, and the valid facts without the marks of their entry."""
     of_entry = ("id", "entered_at", "entered_by_name", "replaces_id", "batch_id")
-    return *map(rows_of, (Member, Account, Grant)), rows_of(Fact, Fact.superseded_at.is_(None), without=of_entry)
+    facts = rows_of(Fact, Fact.superseded_at.is_(None), without=of_entry)
+    return (
+        *map(rows_of, (Member, Account, Grant, Reply)),
+        facts,
+        rows_of(SignUp, without=("promoted_at", "unseated_at")),
+    )
 
 
 def history():
@@ -41,7 +50,10 @@ def history():
 
 
 @pytest.mark.both_engines
-def test_roster_leaves_the_rows_rights_and_log_of_single_transfers_and_its_undo_restores_them(context, monkeypatch):
+def test_roster_leaves_the_rows_rights_replies_and_log_of_single_transfers_and_its_undo_restores_them(context):
+    activity("黄国权", "李丽华")
+    asking = published(wants_reply=True)
+    reply(asking, member("黄国权"), Answer.ATTEND, "", by=account("feng"), at=now(), is_on_behalf=True)
     office, at = account("lin"), now()
     group = db.session.scalars(select(Unit).filter_by(parent_id=unit("东一").id, kind=UnitKind.PARTY_GROUP)).first()
     leaving = [member("何炳坤"), member("黄国权")]
@@ -63,15 +75,15 @@ def test_roster_leaves_the_rows_rights_and_log_of_single_transfers_and_its_undo_
         mover = db.session.scalars(WITH_BRANCH_AND_GROUP.where(Member.name == name)).one()
         transfer_member(mover, unit(branch), basis=f"导入党员（第 {batch.id} 批）", **signed)
     assign_group(db.session.get(Unit, group_id), [member(arriving_name)], **signed)
+    seats.assign_seats(at)  # as a commit does
     singly = register(), history()
     db.session.rollback()
 
-    seatings = []
-    monkeypatch.setattr(seats, "assign_seats", seatings.append)
     db.session.info.clear()
     confirm(batch, by=account("lin"), at=at)
     db.session.commit()
     assert (register(), history()) == singly
-    assert (account("hebo").unit_id, len(seatings)) == (unit("东二").id, 1)
+    assert account("hebo").unit_id == unit("东二").id
+    assert register()[-1] != before[-1], "the seat has gone to the next member"
     rolled_back(batch)
-    assert (register(), len(seatings)) == (before, 2)
+    assert register() == before
