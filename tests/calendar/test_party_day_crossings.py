@@ -8,6 +8,7 @@ from sqlalchemy import select, update
 from tests.calendar.answers import activity, answer, enter, states
 from tests.calendar.helpers import (
     THURSDAYS,
+    at,
     card_path,
     edit,
     events_of,
@@ -145,6 +146,19 @@ def test_merger_changes_the_hall_of_coming_days_only(halls):
     events = events_of(series, "东一")
     names = own_halls(events)
     assert {(event.ends_at < now(), names[event.id]) for event in events} == {(True, "樵东村站"), (False, "地点待定")}
+
+
+@pytest.mark.both_engines
+def test_past_day_keeps_its_hall_after_a_merger_and_an_edit_and_coming_ones_regain_it_by_the_undo(halls, visitor):
+    series, hall = halls
+    past, *_, coming = (event.id for event in events_of(series, "东一"))
+    hall_id, village, lin = hall.id, f"/units/{unit('樵东村').id}", visitor("lin")
+    lin.fill_in(f"{village}/end", successor_id=unit("樵西村").id, on=today(), basis="批复")
+    assert "地点待定" in lin.open(f"/calendar/events/{coming}")
+    lin.fill_in(f"/calendar/events/{past}/edit", content="补记内容")
+    assert (loaded(past).content, loaded(past).hall_id) == ("补记内容", hall_id)
+    lin.fill_in(village, f"{village}/end/withdrawal")
+    assert {event.hall_id for event in events_of(series, "东一")} == {hall_id}
 
 
 def test_first_pages_lead_to_the_series_until_there_is_one(visitor):
@@ -297,3 +311,37 @@ def test_card_says_once_who_sees_a_reply_and_puts_two_themes_below_the_title(vis
 )
 def test_chain_takes_a_reason_before_the_name(line, reason):
     assert read_chain(line, {1: "何永康"})[0].reason == reason
+
+
+def test_series_replaces_no_day_that_is_over_or_was_planned_by_hand_and_no_guide(draw_series):
+    db.session.execute(update(Series).values(until=ago(1)))
+    confirmed(plan_of_office(f"{YEAR}年主题党日计划\n日期,活动主题\n1月5日 8:00-9:00,迎新春\n2月5日,读书"))
+    publish_topic(date(YEAR, 2, 1), "植树")
+    by_hand = published(day=date(YEAR, 3, 5)).id
+    series = draw_series("西樵镇", units=["东一"], since=FIRST_QUARTER["since"], until=FIRST_QUARTER["until"])
+    series.is_for_all_branches = True
+    plan_series(series, by=account("lin"), at=at(date(YEAR, 1, 5), "10:00"), today=date(YEAR, 1, 5))
+    assert db.session.scalars(select(Event.day).where(Event.batch_id.is_not(None))).all() == [date(YEAR, 1, 5)]
+    assert (guide_of(YEAR, 2).topic, events_of(series)[1].own_topic) == ("植树", "读书")
+    assert db.session.get(Event, by_hand, populate_existing=True)
+
+
+def test_draft_of_a_series_replaces_no_published_day(draw_series):
+    db.session.execute(update(Series).values(until=ago(1)))
+    confirmed(plan_of_clerk(f"{YEAR}年主题党日计划\n日期,活动主题,地点\n1月5日 14:30,迎新春,祠堂"))
+    imported = select(Event.id).where(Event.batch_id.is_not(None))
+    publish_event(loaded(db.session.scalar(imported)))
+    series = draw_series(since=FIRST_QUARTER["since"], until=FIRST_QUARTER["until"], is_published=False)
+    plan_series(series, by=account("lin"), at=now(), today=FIRST_QUARTER["on"])
+    assert db.session.scalar(imported)
+
+
+@pytest.mark.parametrize(("holders", "has_own"), [(["东二"], False), (["东二", "西一"], True)])
+def test_merger_ends_no_series_that_the_successor_or_another_branch_needs(repeat, holders, has_own):
+    db.session.execute(update(Series).values(until=ago(1)))
+    days = {"since": soon(2), "on": today()}
+    if has_own:
+        repeat("东一", **days)
+    key = repeat("东二", units=holders, **days).id
+    end(unit("东二"), unit("东一"))
+    assert db.session.get(Series, key).until is None

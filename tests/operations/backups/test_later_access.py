@@ -2,6 +2,7 @@
 
 import os
 import signal
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -38,6 +39,7 @@ from xiqiao.core.roles import Role
 from xiqiao.members.facts import FactKind
 from xiqiao.operations.backups import databases, replacing
 from xiqiao.operations.backups.actions import create_backup
+from xiqiao.operations.backups.later_access import read_access
 from xiqiao.operations.backups.restore import restore
 from xiqiao.operations.schema import MIGRATIONS, stored_revision
 from xiqiao.resources.models import Route
@@ -140,6 +142,13 @@ def test_roles_that_a_merger_ended_come_back_but_not_those_revoked_before(run, i
     in_db(lambda: end(unit("东一"), unit("东二"), on=ago(1)))
     restored(run, backup)
     assert in_db(lambda: (has_role("feng"), len(grants_of(account("jie").id)))) == (False, 2)
+
+
+def test_role_that_was_ended_for_a_merger_still_to_come_stays_ended(run, in_db):
+    backup = in_db(create_backup)
+    in_db(lambda: grant_of("feng").end("东一并入东二以前先免去", by=None, at=now()))
+    restored(run, backup)
+    assert not in_db(lambda: has_role("feng"))
 
 
 def test_last_holders_of_essential_roles_and_the_office_are_named_exceptions(run, in_db):
@@ -280,3 +289,17 @@ def test_killed_restore_loses_nothing_and_can_be_repeated(run, app, in_db, setti
     assert not in_db(lambda: account("mai").is_active)
     assert "首尾相接" in run("doctor")[1]
     assert "停用的账号：mai" in restored(run, backup)
+
+
+def test_holder_whose_password_the_office_knows_does_not_count_as_the_last_one(run, in_db):
+    backup = in_db(create_backup)
+    with in_db:
+        set_password(account("aan"), LATER, act="account.password_changed", at=now())
+        account("aan").has_office_password = True
+    assert "例外：没有沿用改过或作废的密码、动态口令：aan" in restored(run, backup)
+
+
+def test_database_of_another_installation_is_no_later_state(context):
+    state = read_access(db.session.connection())
+    other = replace(state, first_entry=state.first_entry | {"hash": "0" * 64})
+    assert (state.follows(state), other.follows(state)) == (True, False)
