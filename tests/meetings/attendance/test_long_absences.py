@@ -154,8 +154,9 @@ def test_absence_outside_the_expected_or_a_gap_in_the_membership_puts_nobody_on_
 
 
 def test_brief_record_of_her_host_or_a_record_that_she_chaired_sets_her_apart(context):
-    absent("何炳坤", "黄国权")
-    enter(member("何炳坤"), FactKind.HOSTED, str(ago(60)), place=unit("东二"))
-    final("东二", ago(10), "party_day", **BRIEF)
+    absent("谭永福", "黄国权")
+    enter(member("谭永福"), FactKind.HOSTED, str(ago(60)), place=unit("东一"))
+    final("第一小组", ago(10), "group_meeting", **BRIEF)
+    assign_group(unit("第二小组"), [member("黄国权")], since=ago(20), by=None, at=now())
     final("西一", ago(10), chair_id=member("黄国权").id)
-    assert listed("zhou") == {"何炳坤": [NAMELESS], "黄国权": ["主持人、记录人或列席里有这个姓名的记录"]}
+    assert listed("zhou") == {"谭永福": [NAMELESS], "黄国权": ["主持人、记录人或列席里有这个姓名的记录"]}

@@ -97,7 +97,7 @@ def test_note_stays_beside_a_corrected_record_unless_it_is_typed_over_there(feng
     in_db(lambda: confirm(loaded(1)))
     assert [row[1:] for row in in_db(make_ups)] == [("自学", ""), ("上门送学", "冯月好"), ("看录像", "")]
     content = in_db(lambda: loaded(1).versions[-1].content)
-    assert ("上门送学" in content, "看录像" in content) == (False, True)
+    assert ("上门送学" in content, "看录像" in content, content.count(str(ago(1)))) == (False, True, 1)
 
 
 def test_withdrawal_needs_a_note_beside_a_record_that_is_still_final(feng, absent, in_db):

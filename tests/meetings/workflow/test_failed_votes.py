@@ -11,6 +11,7 @@ from tests.meetings.votes.helpers import polled
 from tests.support.cast import person
 from xiqiao.meetings.documents.catalogue import accepted_lines
 from xiqiao.meetings.votes.actions import take_vote
+from xiqiao.meetings.workflow.readiness import CHECK, finalising_errors
 
 NOTICE = "请主持人留意：“接收张青为预备党员”表决未通过。"
 SHEET = "/meetings/1/documents/print?to_sign=y"
@@ -59,6 +60,7 @@ def test_recorder_answers_once_and_the_chair_reads_it_whatever_the_text_says(vis
 
 def test_record_with_only_photographs_cannot_be_signed_before_the_failed_vote_is_read(visitor, in_db):
     in_db(photographed)
+    assert ("有表决未通过，待核对。", CHECK) in in_db(lambda: list(finalising_errors(loaded(1))))
     feng = Clerk(visitor("feng"), "/meetings/1/confirmation/paper")
     assert (feng.path, "有 1 处待核对" in feng.page) == ("/meetings/1/check", True)
     assert NOTICE in feng.press("记录无误").press("登记纸质签字").page.words
