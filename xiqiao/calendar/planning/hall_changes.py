@@ -22,7 +22,6 @@ from xiqiao.core.display.formatting import first_five
 from xiqiao.core.pages import flash_message
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import ids_inside
-from xiqiao.resources.halls import HallsByUnit
 
 #: Id of a series and one of its nominal dates.
 _Occasion = tuple[int | None, date | None]
@@ -43,12 +42,11 @@ class _Move(NamedTuple):
     has_new_place: bool
 
 
-def announce_new_halls(_sender: object, *, before: HallsByUnit, by: Person | None) -> None:
+def announce_new_halls(_sender: object, *, old_names: dict[int, str], by: Person | None) -> None:
     """Tell the participants of the events on cards that now meet elsewhere, and name these events to the editor.
 
     Other events just count as changed in feeds.
     """
-    old_names = {hall.place_id: hall.name for halls in before.values() for hall in halls}
     old_ids = renew_halls()
     new_names = own_halls(old_ids)
     moves = []

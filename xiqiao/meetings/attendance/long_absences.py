@@ -20,7 +20,7 @@ from xiqiao.meetings.models import OPEN, SETTLED, Meeting, Sitting, Source
 from xiqiao.meetings.queries import LISTED, visible_meetings, without_void
 from xiqiao.members.facts import ENDED, GUEST_STAYS, FactKind, fact_in_force, is_in_force, valid_facts
 from xiqiao.members.models import PRESENT, Fact, Member, Post
-from xiqiao.organisation.models import UnitKind
+from xiqiao.organisation.models import UnitKind, path_order
 
 Days = tuple[date, date]
 _OPEN = "没有定稿的记录"
@@ -130,7 +130,7 @@ class _DoubtfulRecords:
             if state in OPEN or key not in self.readable_ids:
                 yield key, _OPEN
         posts = self.posts[member.id]
-        unit_ids = {int(key) for fact in facts if fact.unit for key in fact.unit.path.strip("/").split("/")}
+        unit_ids = {key for fact in facts if fact.unit for key in path_order(fact.unit.path)}
         visits = valid_facts(facts, *GUEST_STAYS)
         for unit_id in unit_ids | {post.unit_id for post in posts}:
             for meeting in self.unmarked[unit_id]:
