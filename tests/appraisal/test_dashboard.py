@@ -127,7 +127,8 @@ def test_application_is_shown_on_the_dashboard_of_whoever_must_act_next(in_db, v
     dashboards = {login: dashboard_of(login) for login in ("liang", "wen", "feng", "jie", "zhou")}
     assert {task: [login for login, page in dashboards.items() if task in page] for task in tasks} == tasks
     assert "审核" not in dashboards["jie"].words
-    assert all("/rounds/1" in links_on(dashboards[login]) for login in ("wen", "zhou"))
+    assert "/rounds/1?only=own" in links_on(dashboards["wen"])
+    assert "/rounds/1?only=town" in links_on(dashboards["zhou"])
     in_db(lambda: set_stage(Stage.STOPPED))
     assert "退回补正" not in dashboard_of("feng")
     assert "填写自评" not in visitor("feng").open("/stations/1")

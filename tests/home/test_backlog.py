@@ -24,7 +24,7 @@ def current_and_old(browser):
 
 @pytest.mark.parametrize(
     ("ages", "current_ages", "old_ages"),
-    [((200, 1), [1], [200]), ((200, 90, 20, 1), [20, 1], [200, 90]), ((2, 1), [2], [])],
+    [((200, 1), [1], [200]), ((200, 90, 20, 1), [20, 1], [200, 90]), ((2, 1), [2, 1], [])],
 )
 def test_late_draft_never_blocks_the_way_to_another(visitor, in_db, ages, current_ages, old_ages):
     with in_db:

@@ -58,8 +58,9 @@ def test_dashboard_reminds_the_village_to_phone_a_reporter_until_the_answer_is_r
     assert "请打电话" not in visitor("feng").open("/"), "the village calls, whoever answered"
     in_db(lambda: joined(into=answered(phone=""), matter=reported()))  # the neighbour left a phone
     dashboard = wen.open("/")
-    assert f"请打电话：2 件事已有结果 先打这一件：{LINE}" in dashboard.words
-    assert f'href="/matters/{of_branch}"' in dashboard
+    assert "请打电话：2 件事已有结果 反映人还不知道结果" in dashboard.words
+    assert 'href="/matters?only=to_call&amp;state=all"' in dashboard
+    assert f'href="/matters/{of_branch}"' in wen.open("/matters?only=to_call&state=all")
     assert "都打过再登记" not in wen.open(f"/matters/{of_branch}")
     in_db(lambda: [joined(reported(account=by), load(of_branch)) for by in (None, account("hebo"))])
     assert "有2位反映人要打电话，都打过再登记" in wen.open(f"/matters/{of_branch}")
@@ -119,7 +120,8 @@ def test_town_overview_counts_matters_by_due_date_or_closing_date(app):
         for on in (ago(1), today(), month.until):
             rated(answered(is_direct=True)).ended_on = on
         dropped(reported())
-        url = f"/matters?state=done&track=small&since={month.since}&until={month.until}"
-        assert [(item.title, item.detail, item.due, item.url) for item in closed_matter_items(month)] == [
+        closed = closed_matter_items(cast.person("chen"), month)
+        url = f"/matters?state=done&since={month.since}&until={month.until}&track=small"
+        assert [(item.title, item.detail, item.due, item.url) for item in closed] == [
             ("2 件微实事办结", "直接交镇的事项", month.until, url)
         ]

@@ -21,6 +21,7 @@ from xiqiao.core.db import db
 from xiqiao.core.roles import Role
 from xiqiao.home import views
 from xiqiao.meetings import dashboard
+from xiqiao.meetings.duties import selections
 from xiqiao.meetings.duties import views as duty_views
 from xiqiao.meetings.duties.models import Waiver
 from xiqiao.meetings.duties.queries import urgent_duties
@@ -41,7 +42,7 @@ def on(in_db, monkeypatch):
         enable("东一", "东二", on=date(LAST.year, 4, 1))
 
     def look(day: date) -> None:
-        for module in (dashboard, views, duty_views):
+        for module in (dashboard, selections, views, duty_views):
             monkeypatch.setattr(module, "today", lambda: day)
 
     return look
@@ -114,7 +115,7 @@ def test_branch_dashboard_shows_its_quarter_with_links_to_start_missing_records(
         ("bad", f"/meetings/new?unit=4&amp;kind=party_day&amp;since={LAST.year}-05-01"),
         ("info", "/meetings/new?unit=4&amp;kind=party_day"),
     ]
-    assert all(words in page for words in ("逾期补录", 'href="#board-4"'))
+    assert all(words in page for words in ("逾期补录", 'href="/duties?only=pressing"'))
     assert 'class="board"' not in visitor("wen").open("/")
 
 
@@ -211,7 +212,7 @@ def test_recorder_with_office_and_village_roles_still_sees_missed_branch_duties(
         grant("feng", Role.VILLAGE_REVIEWER, "樵东村")
     page = visitor("feng").open("/")
     assert "2 项应开会议未记录" in page
-    assert 'href="#board-4"' in page
+    assert 'href="/duties?only=pressing"' in page
     assert "个支部6月已开齐" in page
 
 

@@ -116,6 +116,7 @@ def photograph_book(organiser, branch):
 
 def register_signatures(organiser):
     organiser.click_name("5 份会议记录")
+    organiser.click_name("记录待签字：")
     organiser.click("登记纸质签字", "登记签字并定稿")
     for branch in BRANCHES[3:-1]:
         organiser.click_name(branch, near="同一天的其他支部，登记纸质签字")

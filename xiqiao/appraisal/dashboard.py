@@ -4,8 +4,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import chain
+from typing import Any
 
 from flask import url_for
+from sqlalchemy import Row
 
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.dashboard_queries import (
@@ -13,7 +15,6 @@ from xiqiao.appraisal.dashboard_queries import (
     corrected_stations,
     open_applications,
     owed_sheets,
-    paths_with_heads,
     places_with_star_news,
     rounds_to_sign,
     rounds_with_news,
@@ -29,7 +30,6 @@ from xiqiao.appraisal.objections.queries import (
     upheld_objections,
 )
 from xiqiao.appraisal.objections.station_star import objection_url
-from xiqiao.appraisal.policy import heads_village, reviewing_path
 from xiqiao.appraisal.results.announcements import announced_stars
 from xiqiao.appraisal.results.models import SignOff
 from xiqiao.appraisal.rounds.open_work import running_rounds
@@ -38,16 +38,17 @@ from xiqiao.appraisal.rounds.schedule import planned_end
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.settings import STATION_NEWS
 from xiqiao.appraisal.sign_offs.actions import MEETINGS, waiting_sign_off
-from xiqiao.appraisal.sign_offs.amendments import changed_star_counts
+from xiqiao.appraisal.sign_offs.amendments import star_changes
 from xiqiao.appraisal.stars.queries import star_records, unconfirmed_changes
 from xiqiao.appraisal.stars.selections import selected_stars, star_item
 from xiqiao.appraisal.stations.queries import places_to_enter
+from xiqiao.appraisal.stations.selections import application_filter
 from xiqiao.appraisal.texts import short_title
 from xiqiao.appraisal.visits.actions import own_visits
 from xiqiao.calendar.days.texts import short_day, time_text
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import start_of_day, today
-from xiqiao.core.dashboard import TodoItem, TodoSource, appraisal_todo
+from xiqiao.core.dashboard import TodoItem, TodoSource, appraisal_todo, folded
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day, first_five, one_or_many
 from xiqiao.core.labels import TownText
@@ -129,12 +130,11 @@ def _answer_items(account: Account) -> Iterator[TodoItem]:
 
 def _application_items(account: Account) -> Iterator[TodoItem]:
     """Yield the applications that this person has to complete, correct or review, and those just refused."""
-    names_to_review: dict[Round, list[str]] = {}
-    for application in db.session.execute(open_applications(account)).all():
+    applications = db.session.execute(open_applications(account)).all()
+    yield from _review_items(account, applications, "own", "请审核{}的申报", "{} 个站点的申报待您审核")
+    for application in applications:
         round_ = application.Round
         if application.state is StationState.APPLIED:
-            if heads_village(account, application.Unit):
-                names_to_review.setdefault(round_, []).append(application.name)
             continue
         url = url_for("station.show", station_id=application.station_id)
         due = planned_end(round_)
@@ -146,11 +146,16 @@ def _application_items(account: Account) -> Iterator[TodoItem]:
         else:
             title = f"申报未提交：{application.name}"
             yield appraisal_todo(title, detail=short_title(round_.title), action="填写申报", url=url, due=due)
-    for round_, names in names_to_review.items():
-        url = url_for("round.show", round_id=round_.id)
-        title = one_or_many(names, "请审核{}的申报", "{} 个站点的申报待您审核")
+
+
+def _review_items(account: Account, rows: Sequence[Row[Any]], only: str, one: str, many: str) -> Iterator[TodoItem]:
+    """Yield an item for each round with applications of this selection. `one` and `many` are its titles."""
+    is_selected = application_filter(only, account)
+    selected = ((row.Round, row.name) for row in rows if is_selected(row.state, row.Unit))
+    for round_, names in grouped_rows(selected).items():
+        url = url_for("round.show", round_id=round_.id, only=only)
         detail = _round_text(round_, names)
-        yield appraisal_todo(title, detail=detail, action="审核申报", url=url, due=planned_end(round_))
+        yield appraisal_todo(one_or_many(names, one, many), detail, action="审核申报", url=url, due=planned_end(round_))
 
 
 def _withdrawal_items(account: Account) -> Iterator[TodoItem]:
@@ -161,19 +166,10 @@ def _withdrawal_items(account: Account) -> Iterator[TodoItem]:
         yield appraisal_todo(f"申报被撤回：{name}", detail=detail, action="查看", url=url)
 
 
-def _stand_in_items(_account: Account) -> Iterator[TodoItem]:
+def _stand_in_items(account: Account) -> Iterator[TodoItem]:
     """Yield the applications that nobody in their village can review, and that would be on no dashboard otherwise."""
-    paths = set(db.session.scalars(paths_with_heads(today())))
-    applications = db.session.execute(applications_with_villages())
-    unattended = grouped_rows(
-        (round_, name) for round_, name, unit in applications if reviewing_path(unit) not in paths
-    )
-    for round_, names in unattended.items():
-        title = one_or_many(names, "请代村（社区）审核{}的申报", "{} 个站点的申报请代村（社区）审核")
-        url = url_for("round.show", round_id=round_.id, review=1)
-        yield appraisal_todo(
-            title, detail=_round_text(round_, names), action="审核申报", url=url, due=planned_end(round_)
-        )
+    rows = db.session.execute(applications_with_villages()).all()
+    return _review_items(account, rows, "unattended", "请代村（社区）审核{}的申报", "{} 个站点的申报请代村（社区）审核")
 
 
 def _station_items(account: Account) -> Iterator[TodoItem]:
@@ -255,7 +251,7 @@ def _round_items(_account: Account) -> Iterator[TodoItem]:
         is_taking_applications = round_.stage is Stage.APPLYING and (due is None or due >= today())
         is_waiting_for_others = is_taking_applications or is_notice_open
         has_current_results = round_.stage is Stage.NOTICE and not (work.owed_sheets or work.is_outdated)
-        needs_amendment = has_current_results and any(changed_star_counts(round_.id))
+        needs_amendment = has_current_results and any(star_changes(round_.id))
         if needs_amendment:
             yield from _amendment_items(round_)
         if work.open_objections:
@@ -266,7 +262,8 @@ def _round_items(_account: Account) -> Iterator[TodoItem]:
                 url=objections_url,
             ).with_deadlines(work.objection_deadlines())
         elif work.stations_to_screen:
-            yield item(f"{work.stations_to_screen} 个站点的申报{town_wording('待镇初审')}", action="初审申报")
+            title = f"{work.stations_to_screen} 个站点的申报{town_wording('待镇初审')}"
+            yield item(title, action="初审申报", url=url_for("round.show", round_id=round_.id, only="town"))
         elif work.owed_sheets:
             yield item(f"{work.owed_sheets} 张评分表未提交", action="未提交名单")
         elif work.is_outdated:
@@ -278,10 +275,13 @@ def _round_items(_account: Account) -> Iterator[TodoItem]:
 def _amendment_items(round_: Round) -> Iterator[TodoItem]:
     """Yield the office's next step towards a 更正公告. It is due at once, since it begins a new objection period."""
     item = partial(appraisal_todo, detail=short_title(round_.title), due=today())
-    voided_count, unpublished_count = changed_star_counts(round_.id)
-    if voided_count:
-        url = url_for("round.show", round_id=round_.id)
-        yield item(f"{voided_count} 个站点的星级待重新确定，变了的要发更正公告", action="确定星级", url=url)
+    voided, unpublished_count = star_changes(round_.id)
+    if voided:
+        lines = []
+        for station_id, name in voided.items():
+            url = url_for("review.decide", round_id=round_.id, station_id=station_id)
+            lines.append(item(f"{name}的星级待重新确定，变了的要发更正公告", action="确定星级", url=url))
+        yield from folded(lines, "{} 个站点的星级待重新确定", short_title(round_.title))
     elif not waiting_sign_off(round_, Stage.NOTICE):  # a prepared one is on the dashboards of those who confirm it
         url = url_for("publication_amendment.index", round_id=round_.id)
         yield item(f"{unpublished_count} 个站点的星级有变动，请发更正公告", action="办理", url=url)

@@ -5,8 +5,7 @@ from datetime import date
 from sqlalchemy import Select, and_, func, or_, select, true
 from sqlalchemy.orm import aliased, contains_eager, selectinload
 
-from xiqiao.accounts.grants.queries import units_looked_after, units_with_staff
-from xiqiao.accounts.models import Grant
+from xiqiao.accounts.grants.queries import units_looked_after
 from xiqiao.appraisal.models import Judge, Round, StarChange, Station, StationState, StationStep
 from xiqiao.appraisal.panel.models import Recusal
 from xiqiao.appraisal.policy import PUBLISHED
@@ -20,7 +19,7 @@ from xiqiao.appraisal.sheets.seats import is_to_score
 from xiqiao.appraisal.stations.transitions import OPEN
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import start_of_day, today
-from xiqiao.core.roles import HEADS, LOCAL, OFFICE, Role
+from xiqiao.core.roles import HEADS, LOCAL, OFFICE
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.organisation.models import Unit
@@ -126,16 +125,10 @@ def withdrawn_applications(account: Person) -> Rows:
 
 @built_once
 def applications_with_villages() -> Rows:
-    """Select the round, name and unit of each application in 待村审核."""
-    query = select(Round, Station.name, Unit).join(Station, Station.round_id == Round.id).join(Station.unit)
+    """Select the round, name, state and unit of each application in 待村审核."""
+    query = select(Round, Station.name, Station.state, Unit).join(Station.round).join(Station.unit)
     query = query.where(Round.stage.in_(HANDLING_APPLICATIONS), Station.state == StationState.APPLIED)
     return query.order_by(Round.id, tree_order(Unit.path), Station.id)
-
-
-@built_once
-def paths_with_heads(on: date) -> Select[str]:
-    """Select the paths of the units whose 书记 or 审核人 has an active account."""
-    return select(Unit.path).where(Unit.id.in_(units_with_staff(on).where(Grant.role.in_([*map(Role, HEADS)]))))
 
 
 @built_once

@@ -38,7 +38,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.dashboard import TodoItem, TodoSource, calendar_todo, folded, split_by_age
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
-from xiqiao.core.display.formatting import brief_day, first_five, one_or_many
+from xiqiao.core.display.formatting import brief_day, first_five
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.statements import built_once
 from xiqiao.core.storage.subqueries import is_among
@@ -247,16 +247,15 @@ def _event_source(
 
     def items(account: Account) -> Iterator[TodoItem]:
         for events in split_by_age(db.session.scalars(query(account, today())), due):
-            first = events[0]
-            titles = [event.title for event in events]
-            labels = [near_day_text(first)] if len(events) == 1 else titles
-            if names_units:
-                labels = [_unit_prefix(account, event) + label for event, label in zip(events, labels, strict=True)]
-            detail = first_five(dict.fromkeys(labels))
-            url = url_for("event.show", event_id=first.id, _anchor=anchor)
-            yield calendar_todo(
-                one_or_many(titles, title_for_one, title_for_several), detail, action=action, url=url, due=due(first)
-            )
+            lines = []
+            labels = []
+            for event in events:
+                prefix = _unit_prefix(account, event) if names_units else ""
+                url = url_for("event.show", event_id=event.id, _anchor=anchor)
+                title = title_for_one.format(event.title)
+                lines.append(calendar_todo(title, prefix + near_day_text(event), action, url, due=due(event)))
+                labels.append(prefix + event.title)
+            yield from folded(lines, title_for_several, first_five(dict.fromkeys(labels)))
 
     return TodoSource(items, roles, query, feature=feature)
 

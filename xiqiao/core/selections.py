@@ -26,6 +26,8 @@ class NamedSelection(NamedTuple):
     #: Builds the SQL condition from the reader and the day of `until`. It is cached, so it must not read a rule.
     condition: Callable[[Person, date], ColumnElement[bool]]
     until: Callable[[date], date] = lambda on: on
+    #: Query arguments that widen the list, if its default filter would hide some of the rows.
+    filters: Mapping[str, Any] = {}
 
 
 class Counted(NamedTuple):
@@ -45,13 +47,13 @@ class Selections:
     candidates: Callable[[Person], Rows]
     by_name: Mapping[str, NamedSelection]
 
-    def url(self, name: str) -> str:
-        return url_for(self.endpoint, only=name)
-
     def counted(self, person: Person, *names: str) -> list[Counted]:
         """Return those of these selections that have rows, with one statement. No row may be in two of them."""
         rows = grouped_rows((row[-1], row) for row in db.session.execute(self.query(person, *names)))
-        return [Counted(name, rows[name], self.url(name)) for name in names if name in rows]
+        return [Counted(name, rows[name], self._url(name)) for name in names if name in rows]
+
+    def _url(self, name: str) -> str:
+        return url_for(self.endpoint, only=name, **self.by_name[name].filters)
 
     def query(self, person: Person, *names: str) -> Rows:
         """Select the rows of these selections. The last column names each row's selection."""

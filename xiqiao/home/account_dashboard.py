@@ -13,9 +13,9 @@ from xiqiao.accounts.grants.role_differences import heads_needing_account
 from xiqiao.accounts.grants.suspension import suspended_grants
 from xiqiao.accounts.local_accounts import keeps_local_accounts, local_account_condition, local_grantor_label
 from xiqiao.accounts.models import Account, Grant
-from xiqiao.accounts.queries import STATES, awaits_role
+from xiqiao.accounts.queries import STATES, is_listed_for
 from xiqiao.audit.queries import head
-from xiqiao.core.authority import Person
+from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import today
 from xiqiao.core.dashboard import TodoItem, TodoSource, administration_todo, folded
 from xiqiao.core.db import count_where, db, is_true
@@ -47,31 +47,26 @@ def _vacancy_lines(_account: Account) -> Iterator[TodoItem]:
         )
 
 
-def _awaited_role_lines(_account: Account) -> Iterator[TodoItem]:
-    if count := count_where(Account, awaits_role()):
-        detail = "请安全管理员授权，只看只回复的给“党员”"
-        yield administration_todo(
-            f"{count} 个账号待授权", detail=detail, action="查看名单", url=url_for("account.index", state="bare")
-        )
+def _state_lines(account: Account, state: str, title: str, detail: str, action: str) -> Iterator[TodoItem]:
+    """Yield a line that counts the list of accounts in this state. The count fills `title`."""
+    if count := count_where(Account, is_listed_for(account), STATES[state].condition):
+        yield administration_todo(title.format(count), detail, action, url_for("account.index", state=state))
 
 
-def _awaited_local_role_lines(account: Account) -> Iterator[TodoItem]:
-    if not keeps_local_accounts(account):
-        return
-    if count := count_where(Account, awaits_role(), local_account_condition()):
-        url = url_for("account.index", state="bare")
-        yield administration_todo(f"{count} 个账号待授权", detail="只看只回复的给“党员”", action="查看名单", url=url)
+def _awaited_role_lines(account: Account) -> Iterator[TodoItem]:
+    is_administrator = holds_any(account, ("system_admin", "security_admin"))
+    if is_administrator or keeps_local_accounts(account):
+        detail = f"{'请安全管理员授权，' if is_administrator else ''}只看只回复的给“党员”"
+        yield from _state_lines(account, "bare", "{} 个账号待授权", detail, action="查看名单")
 
 
-def _account_lines(_account: Account) -> Iterator[TodoItem]:
+def _account_lines(account: Account) -> Iterator[TodoItem]:
     """Remind of opening the office's first account, and of accounts that were never activated."""
     administrators = select(Grant.account_id).where(Grant.role.in_(ADMINISTRATORS))
     if not is_true(exists(Account.id).where(Account.id.not_in(administrators))):
         url = url_for("account.new")
         yield administration_todo("还没有给党建办开通账号", detail="开通后请安全管理员授权", action="开通账号", url=url)
-    if count := count_where(Account, STATES["waiting"].condition):
-        url = url_for("account.index", state="waiting")
-        yield administration_todo(f"{count} 个账号未激活", detail="勾选后一起打印激活条", action="打印激活条", url=url)
+    yield from _state_lines(account, "waiting", "{} 个账号未激活", "勾选后一起打印激活条", action="打印激活条")
 
 
 def _job_lines(_account: Account) -> Iterator[TodoItem]:
@@ -184,8 +179,7 @@ def _missing_role_lines(account: Account) -> Iterator[TodoItem]:
 
 TODO_SOURCES = (
     TodoSource(_vacancy_lines, roles=("system_admin", "security_admin")),
-    TodoSource(_awaited_role_lines, roles=("system_admin", "security_admin")),
-    TodoSource(_awaited_local_role_lines, roles=("manager",)),
+    TodoSource(_awaited_role_lines, roles=("system_admin", "security_admin", "manager")),
     TodoSource(_account_lines, roles=("system_admin",)),
     TodoSource(_job_lines, roles=("system_admin",)),
     TodoSource(_grant_lines, roles=("security_admin",)),

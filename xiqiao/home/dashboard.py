@@ -54,13 +54,14 @@ def _reply_lines(news: Sequence[Notice]) -> Iterator[TodoItem]:
             url=_event_url(lecture),
             due=lecture.day,
         )
-    if unanswered := sorted((event for event in events if not event.asked_at), key=closes_at):
-        first = unanswered[0]
-        count = len(unanswered)
-        title = f"{count} 项活动待您回复" if count > 1 else f"请回复：{first.title}"
-        detail = first.title if count > 1 else near_day_text(first)
-        due = last_day_until(closes_at(first))
-        yield calendar_todo(title, detail=detail, action="回复", url=_event_url(first), due=due)
+    unanswered = sorted((event for event in events if not event.asked_at), key=closes_at)
+    lines = [
+        calendar_todo(
+            f"请回复：{event.title}", near_day_text(event), "回复", _event_url(event), last_day_until(closes_at(event))
+        )
+        for event in unanswered
+    ]
+    yield from folded(lines, "{} 项活动待您回复", first_five(event.title for event in unanswered))
 
 
 def _event_url(event: Event) -> str:

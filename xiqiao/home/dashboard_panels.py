@@ -16,11 +16,11 @@ from xiqiao.core.authority import holds_any
 from xiqiao.core.clock import local_day
 from xiqiao.core.roles import OFFICE, READERS, Role
 from xiqiao.home.next_event import DashboardAnswers, choose_next_line, dashboard_answers
-from xiqiao.meetings.dashboard import owed_meetings, owed_meetings_omissions
 from xiqiao.meetings.duties.kind_table import Rhythm
 from xiqiao.meetings.duties.omissions import unregistered_committees_text
 from xiqiao.meetings.duties.periods import period_of
 from xiqiao.meetings.duties.queries import hidden_late_duties, urgent_duties
+from xiqiao.meetings.duties.selections import owed_meetings, owed_meetings_omissions
 from xiqiao.meetings.duties.table import arguments_to_show, branch_board, branch_rows
 from xiqiao.meetings.unit_queries import only_branch
 from xiqiao.organisation.models import VILLAGES, WITHIN_VILLAGES

@@ -6,86 +6,54 @@ from datetime import date
 from typing import Any
 
 from flask import url_for
-from sqlalchemy import Row, and_, or_, select
+from sqlalchemy import Row
 
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import Person
-from xiqiao.core.clock import today
-from xiqiao.core.dashboard import TodoItem, TodoSource, is_old, matter_todo, split_by_age
+from xiqiao.core.dashboard import TodoItem, TodoSource, matter_todo
 from xiqiao.core.db import db
-from xiqiao.core.display.formatting import first_five
+from xiqiao.core.display.formatting import first_five, one_or_many
 from xiqiao.core.roles import LOCAL, OFFICE
-from xiqiao.core.storage.statements import Rows, built_once
+from xiqiao.core.text.lists import grouped_rows
 from xiqiao.matters.handling.receipts import reports_to_check, reports_with_news
+from xiqiao.matters.lists.listing import MatterFilter, filtered_matters
 from xiqiao.matters.lists.selections import MATTER_SELECTIONS, TITLE_COLUMNS
-from xiqiao.matters.models import ACCEPT, NO_LIMIT, Matter, MatterState, Step, Track, is_provisional_title
-from xiqiao.matters.queries import handled_as, has_complaint, has_open_step, is_held_by, is_to_do, needs_call
+from xiqiao.matters.models import NO_LIMIT, Matter, MatterState, is_provisional_title
+from xiqiao.matters.queries import handled_as
 from xiqiao.matters.reports.titles import title_of
 from xiqiao.matters.settings import REMINDER_TIME
-from xiqiao.matters.steps import MatterEvent
 from xiqiao.meetings.duties.periods import Period
 from xiqiao.organisation.town_names import town_wording
 
 #: One more than `first_five` shows, so that it adds 等.
 MOST_TITLES = 6
-#: Row of `_matters_held_by`: id, title, stage, due_on, is_to_do, is_new, is_complaint.
-HeldRow = Any
 
 
 def _own_unit_items(account: Account) -> Iterator[TodoItem]:
-    """Yield one item for the open matters of the person's units, and one for reporters who must be phoned.
+    """Yield items for the open matters of the person's units, and for reporters who must be phoned.
 
-    An answered matter leaves the second item once it is rated, and a dropped one once a note is entered. Old matters
-    get items of their own.
+    An item for one matter opens that matter.
     """
-    rows = db.session.execute(_matters_held_by(account, today())).all()
-    yield from map(_to_do_item, split_by_age([row for row in rows if row.is_to_do], _due_day))
-    for to_call in split_by_age([row for row in rows if not row.is_to_do], _due_day):
-        first = to_call[0]
-        title = f"请打电话：{first.title}" if len(to_call) == 1 else f"请打电话：{len(to_call)} 件事已有结果"
-        detail = "反映人还不知道结果" if len(to_call) == 1 else f"先打这一件：{first.title}"
-        url = url_for("matter_step.show", matter_id=first.id)
-        yield matter_todo(title, detail, action="联系反映人", url=url, due=_due_day(first))
+    for name, rows, url in MATTER_SELECTIONS.counted(account, "own", "own_old", "to_call", "to_call_old"):
+        first = rows[0]
+        item = _to_do_item if name.startswith("own") else _call_item
+        matter_url = url_for("matter_step.show", matter_id=first.id)
+        yield item(rows, url if len(rows) > 1 else matter_url, first.due_on if first.due_on != NO_LIMIT else None)
 
 
-def _to_do_item(rows: Sequence[HeldRow]) -> TodoItem:
-    """Return an item with the number of open matters, or with the title and next step if there is only one."""
+def _to_do_item(rows: Sequence[Row[Any]], url: str, due: date | None) -> TodoItem:
     first = rows[0]
     if len(rows) > 1:
-        counts = {
-            "新反映": sum(row.is_new for row in rows),
-            "不满意": sum(row.is_complaint for row in rows),
-        }
+        counts = {"新反映": sum(row.is_new for row in rows), "不满意": sum(row.is_complaint for row in rows)}
         detail = "，".join(f"{label} {count} 件" for label, count in counts.items() if count)
-        title = f"{len(rows)} 件事项待您办理"
-        url = MATTER_SELECTIONS.url("own_old" if is_old(first.due_on) else "own")
-        return matter_todo(title, detail, action="办理", url=url, due=_due_day(first))
-    detail = "" if _due_day(first) else "没有期限"
-    if first.is_complaint:
-        detail = "反映人不满意"
-    url = url_for("matter_step.show", matter_id=first.id)
-    return matter_todo(f"待{first.stage}：{first.title}", detail, action="办理", url=url, due=_due_day(first))
+        return matter_todo(f"{len(rows)} 件事项待您办理", detail, action="办理", url=url, due=due)
+    detail = "反映人不满意" if first.is_complaint else "" if due else "没有期限"
+    return matter_todo(f"待{first.stage}：{first.title}", detail, action="办理", url=url, due=due)
 
 
-def _due_day(row: HeldRow) -> date | None:
-    return row.due_on if row.due_on != NO_LIMIT else None
-
-
-@built_once
-def _matters_held_by(account: Person, on: date) -> Rows:
-    """Select the matters that wait for a step, or whose reporters must be phoned with the result."""
-    last_entry = (
-        select(Step.entry).where(Step.matter_id == Matter.id).order_by(Step.id.desc()).limit(1).scalar_subquery()
-    )
-    was_dropped_lately = and_(Matter.ended_on >= on - REMINDER_TIME, last_entry == MatterEvent.DROPPED.value)
-    may_need_call = or_(Matter.state == MatterState.OPEN, was_dropped_lately)
-    flags = (is_to_do().label("is_to_do"), has_open_step(ACCEPT).label("is_new"), has_complaint().label("is_complaint"))
-    return (
-        select(Matter.id, Matter.title, Matter.stage, Matter.due_on, *flags)
-        .where(Matter.state.in_((MatterState.OPEN, MatterState.DROPPED)))  # lets an index skip the finished ones
-        .where(is_held_by(account, on), or_(is_to_do(), and_(may_need_call, needs_call())))
-        .order_by(Matter.due_on, Matter.id)
-    )
+def _call_item(rows: Sequence[Row[Any]], url: str, due: date | None) -> TodoItem:
+    title = one_or_many([row.title for row in rows], "请打电话：{}", "请打电话：{} 件事已有结果")
+    return matter_todo(title, "反映人还不知道结果", action="联系反映人", url=url, due=due)
 
 
 def _overdue_items(account: Account) -> Iterator[TodoItem]:
@@ -119,21 +87,16 @@ def due_matter_items(person: Person, *selections: str, action: str) -> Iterator[
         yield item.with_deadlines([row.due_on for row in rows])
 
 
-def closed_matter_items(month: Period) -> Iterator[TodoItem]:
+def closed_matter_items(person: Person, month: Period) -> Iterator[TodoItem]:
     """Yield an item for each track with matters closed in the month. Its date is that of the latest closing."""
-    for track in Track:
-        url = url_for(
-            "matter.index", state=MatterState.DONE.value, track=track.value, since=month.since, until=month.until
-        )
-        if rows := db.session.execute(_matters_closed(track, month)).all():
-            item = _summary_item(rows, f"件{track.label}", "办结", action="查看结果", url=url)
-            yield replace(item, due=rows[0].ended_on)
-
-
-@built_once
-def _matters_closed(track: Track, month: Period) -> Rows:
-    closed = Matter.state == MatterState.DONE, Matter.ended_on.between(month.since, month.until), Matter.track == track
-    return select(Matter.ended_on, *TITLE_COLUMNS).where(*closed).order_by(Matter.ended_on.desc(), Matter.id)
+    closed_in_month: dict[str, Any] = {"state": MatterState.DONE.value, "since": month.since, "until": month.until}
+    matters = filtered_matters(MatterFilter(**closed_in_month), person).order_by(None)
+    latest_first = matters.order_by(Matter.ended_on.desc(), Matter.id)
+    closed = db.session.execute(latest_first.with_only_columns(Matter.ended_on, *TITLE_COLUMNS))
+    for track, rows in grouped_rows((row.track, row) for row in closed).items():
+        url = url_for("matter.index", **closed_in_month, track=track.value)
+        item = _summary_item(rows, f"件{track.label}", "办结", action="查看结果", url=url)
+        yield replace(item, due=rows[0].ended_on)
 
 
 def _overview_title(matter: Row[Any]) -> str:

@@ -2,14 +2,13 @@
 
 from collections import Counter
 from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from datetime import date
 from itertools import chain
 
 from flask import url_for
-from sqlalchemy import Select, select
+from sqlalchemy import select
 
-from xiqiao.accounts.grants.queries import local_units_looked_after, serves_several_branches, units_looked_after
+from xiqiao.accounts.grants.queries import serves_several_branches, units_looked_after
 from xiqiao.accounts.models import Account
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.texts import near_day_text, short_day
@@ -26,11 +25,9 @@ from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.core.storage.subqueries import is_among
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.meetings.duties.kind_table import kind_names
-from xiqiao.meetings.duties.models import DutyReminder
-from xiqiao.meetings.duties.periods import Period
-from xiqiao.meetings.duties.queries import asked_period, board_of, board_omissions_text, in_use_since, recent_period
-from xiqiao.meetings.duties.rules import Duty, DutyBoard, DutyKey, duty_rules
-from xiqiao.meetings.duties.table import arguments_to_show
+from xiqiao.meetings.duties.queries import in_use_since
+from xiqiao.meetings.duties.rules import Duty, DutyKey, duty_rules
+from xiqiao.meetings.duties.selections import omitted_months_note, pressing_duties, served_duties
 from xiqiao.meetings.editor.event_records import holder_ids, holders_text, unrecorded_events
 from xiqiao.meetings.models import OPEN, Meeting, MeetingState, MeetingVersion, Sitting, Source
 from xiqiao.meetings.policy import is_insider, is_kept_in
@@ -38,7 +35,7 @@ from xiqiao.meetings.queries import load_relations
 from xiqiao.meetings.records.earlier_versions import ReadableVersions
 from xiqiao.meetings.settings import FINAL_WITHIN, LINES_ON_DASHBOARD, OLDEST_MEETING, YEARBOOK_DAY
 from xiqiao.meetings.tasks.dashboard import TASK_SOURCES
-from xiqiao.meetings.unit_queries import is_branch_or_group, names_looked_after, only_branch, served_paths
+from xiqiao.meetings.unit_queries import names_looked_after, only_branch
 from xiqiao.meetings.workflow.dashboard import REGISTRATION_SOURCE
 from xiqiao.meetings.workflow.queries import awaiting_records, is_chair_offline, records_by_day, records_to_confirm
 from xiqiao.meetings.workflow.readiness import is_late
@@ -49,66 +46,28 @@ from xiqiao.organisation.queries import ids_inside
 from xiqiao.rulebook.queries import in_force
 
 
-def owed_meetings(account: Account) -> DutyBoard | None:
-    """Return the duties of the units for which the person works; None without such units."""
-    paths = served_paths(account)
-    return board_of(paths, _reminded_period(account, paths)) if paths else None
-
-
-def owed_meetings_omissions(account: Account) -> str:
-    """Say which meetings `owed_meetings` leaves out; "" if it leaves out none."""
-    paths = served_paths(account)
-    return board_omissions_text(paths, _reminded_period(account, paths))
-
-
-def _reminded_period(account: Account, paths: Collection[str]) -> Period:
-    """Return all years for a branch's own people, and only about a year for those of a unit above branches."""
-    is_for_branches = all(is_branch_or_group(grant.unit) for grant in account.effective if grant.unit.path in paths)
-    return (asked_period if is_for_branches else recent_period)(paths, today())
-
-
-def _omitted_months_note(account: Account) -> str:
-    """Return the note that the count of missed meetings leaves out earlier months; "" if it is complete."""
-    paths = served_paths(account)
-    since = _reminded_period(account, paths).since
-    return f"{since.year}年{since.month}月以来，不含更早的" if since > asked_period(paths, today()).since else ""
-
-
 def _duty_lines(account: Account) -> Iterator[TodoItem]:
     """Make lines for events without a record, one for late or reminded duties, and one for last year's open ones."""
-    board = owed_meetings(account)
-    own_duties = board.duties if board else ()
     unit_names = names_looked_after(account)
-    other_duties = _duties_beside_board(account) if unit_names else []
-    events = _unrecorded_events({*account.own_units(*LOCAL), *unit_names}, [*own_duties, *other_duties])
+    served = served_duties(account)
+    events = _unrecorded_events({*account.own_units(*LOCAL), *unit_names}, [*served.own, *served.others])
     for group in split_by_age(events, lambda event: _deadline(event.last_possible_day)):
         yield from _event_lines(group, unit_names)
-    lacking = [duty for duty in own_duties if duty.lacking]
-    if lacking or other_duties:
-        yield from _pressing_lines(account, board, lacking, other_duties)
-
-
-def _pressing_lines(
-    account: Account, board: DutyBoard | None, lacking: Sequence[Duty], other_duties: Sequence[Duty]
-) -> Iterator[TodoItem]:
-    """Make lines for the board's `lacking` duties that are late or reminded, and for other reminded duties."""
     on = today()
-    reminded_by = {reminder.key: reminder.by_name for reminder in db.session.scalars(_reminders(account, on))}
-    own = [duty for duty in lacking if duty.period.until < on or duty.key in reminded_by]
-    others = [duty for duty in other_duties if duty.lacking and duty.key in reminded_by]
-    groups = grouped_rows((duty.is_in_grace(on), duty) for duty in own + others)
-    for is_in_grace, duties in groups.items():
-        branch = None if others else only_branch(account)
+    selections, reminded_by = pressing_duties(account, served)
+    for name, duties in selections.items():
+        branch = only_branch(account)
+        is_of_branch = branch is not None and all(duty.debtor.path.startswith(branch.path) for duty in duties)
         notes = (
-            _reminder_text(duties, reminded_by, names_debtors=branch is None),
-            _kind_counts_text(duties, board),
-            "" if branch else _omitted_months_note(account),
+            _reminder_text(duties, reminded_by, names_debtors=not is_of_branch),
+            _kind_counts_text(duties),
+            "" if is_of_branch else omitted_months_note(account),
         )
         yield meeting_todo(
-            title=f"去年的 {len(duties)} 项会议待开" if is_in_grace else f"{len(duties)} 项应开会议未记录",
+            title=f"去年的 {len(duties)} 项会议待开" if name == "grace" else f"{len(duties)} 项应开会议未记录",
             detail="，".join(filter(None, notes)),
             action="查看明细",
-            url=_duties_url(duties, branch, on),
+            url=url_for("duty.index", only=name),
         ).with_deadlines([duty.deadline(on) for duty in duties])
 
 
@@ -121,26 +80,10 @@ def _reminder_text(duties: Sequence[Duty], reminded_by: Mapping[DutyKey, str], *
     return f"{reminded_by[reminded[-1].key]}已提醒{debtors}"
 
 
-def _kind_counts_text(duties: Sequence[Duty], board: DutyBoard | None) -> str:
-    names = board.names if board else kind_names()
+def _kind_counts_text(duties: Sequence[Duty]) -> str:
+    names = kind_names()
     counts = Counter([duty.rule.kind_key for duty in duties])
     return "、".join([f"{names.get(key, key)} {count} 项" for key, count in counts.items()])
-
-
-def _duties_url(duties: Sequence[Duty], branch: Unit | None, on: date) -> str:
-    """Return the link to a board with these duties. The dashboard itself has a branch's board of this quarter."""
-    arguments = arguments_to_show(duties, on)
-    if branch is None:
-        return url_for("duty.index", **arguments)
-    return url_for("duty.show", unit_id=branch.id, **arguments) if arguments else f"#board-{branch.id}"
-
-
-def _duties_beside_board(account: Account) -> list[Duty]:
-    """Return the other duties of a village whose 审核人 also works for a branch, and so has only that on her board."""
-    own_paths = tuple(served_paths(account))
-    paths = [path for path in account.reach(*LOCAL) if not path.startswith(own_paths)]
-    duties = board_of(paths, recent_period(paths, today())).duties if paths else ()
-    return [duty for duty in duties if not duty.debtor.path.startswith(own_paths)]
 
 
 def _deadline(meeting_day: date) -> date:
@@ -283,7 +226,6 @@ def _draft_lines(account: Account) -> Iterator[TodoItem]:
 
 
 def _unfinished_lines(drafts: Sequence[Meeting]) -> Sequence[TodoItem]:
-    """Make one line that opens the first draft. If that is late, it may be abandoned, so the line unfolds them all."""
     lines = [
         meeting_todo(
             title=f"记录未完成：{draft.sitting.title}",
@@ -294,28 +236,26 @@ def _unfinished_lines(drafts: Sequence[Meeting]) -> Sequence[TodoItem]:
         )
         for draft in drafts
     ]
-    title = "{} 份会议记录未完成"
-    if len(lines) > 1 and not is_late(drafts[0].day, today()):
-        return [replace(lines[0], title=title.format(len(lines)))]
-    return folded(lines, title, lines[0].detail)
+    return folded(lines, "{} 份会议记录未完成", lines[0].detail)
 
 
 def _signature_lines(
     account: Account, submitted: Mapping[Meeting, str], printed_ids: Collection[int]
 ) -> Iterator[TodoItem]:
-    """Make one line for printed drafts, and for records that wait for their chair, unless this person confirms."""
+    """Make lines for printed drafts, and for records that wait for their chair, unless this person confirms."""
     to_confirm = records_to_confirm(account)
-    for unsigned in split_by_age([meeting for meeting in submitted if meeting not in to_confirm], _record_deadline):
-        first = unsigned[0]
-        # Of several records, the first may not be the signed one.
-        leads_to_form = len(unsigned) == 1 and first.id in printed_ids and _is_of_own_branch(account, first)
-        yield meeting_todo(
-            title=f"{len(unsigned)} 份会议记录待签字" if len(unsigned) > 1 else f"记录待签字：{first.sitting.title}",
-            detail=f"{_unit_and_day(first)}，{first.chair_name}{submitted[first]}",
-            action="登记签字" if leads_to_form else "办理",
-            url=url_for("transition.confirm_paper" if leads_to_form else "meeting.show", meeting_id=first.id),
-            due=min(map(_record_deadline, unsigned)),
-        )
+    lines = []
+    for meeting, note in submitted.items():
+        if meeting not in to_confirm:
+            leads_to_form = meeting.id in printed_ids and _is_of_own_branch(account, meeting)
+            url = url_for("transition.confirm_paper" if leads_to_form else "meeting.show", meeting_id=meeting.id)
+            detail = f"{_unit_and_day(meeting)}，{meeting.chair_name}{note}"
+            action = "登记签字" if leads_to_form else "办理"
+            lines.append(
+                meeting_todo(f"记录待签字：{meeting.sitting.title}", detail, action, url, _record_deadline(meeting))
+            )
+    for group in split_by_age(lines, lambda line: line.due):
+        yield from folded(group, "{} 份会议记录待签字", group[0].detail)
 
 
 def _is_of_own_branch(account: Account, meeting: Meeting) -> bool:
@@ -341,11 +281,6 @@ def _drafts(account: Person, on: date) -> Rows:
     has_begun = (Meeting.created_by_id == account.id) & last_number.is_(None) & may_keep
     drafts = records_by_day(Meeting.state.in_(OPEN), is_kept_in(units_looked_after(account, on)) | has_begun)
     return drafts.add_columns(last_reason, is_chair_offline())
-
-
-@built_once
-def _reminders(account: Person, on: date) -> Select[DutyReminder]:
-    return select(DutyReminder).where(DutyReminder.unit_id.in_(local_units_looked_after(account, on)))
 
 
 def _yearbook_lines(account: Account) -> Iterator[TodoItem]:

@@ -51,8 +51,8 @@ def test_office_is_asked_to_review_for_a_village_without_accounts(lin, in_db):
         secretary.disabled_at, secretary.disabled_reason = now(), "调离"
     dashboard = lin.open("/")
     assert "请代村（社区）审核西一服务站的申报" in dashboard
-    assert 'href="/rounds/1?review=1"' in dashboard.html
-    page = lin.open("/rounds/1?review=1")
+    assert 'href="/rounds/1?only=unattended"' in dashboard.html
+    page = lin.open("/rounds/1?only=unattended")
     assert "<details open>" in page.html
     assert "<details open>" not in lin.open("/rounds/1").html
     assert "全部通过" not in page

@@ -52,14 +52,14 @@ def waiting_amendment(round_id: int) -> Amendment | None:
 
 
 @cached(Round, Station, ResultSet, Result, Decision, AnnouncedStar)
-def changed_star_counts(round_id: int) -> tuple[int, int]:
-    """Count the stars that new results have voided, and those that were decided anew but are not published."""
+def star_changes(round_id: int) -> tuple[Mapping[int, str], int]:
+    """Return the stations' names, by id, whose star new results have voided, and the number of unpublished stars."""
     round_ = db.session.get_one(Round, round_id)
     result_set = valid_set(round_)
     results = results_of(result_set.id) if result_set else ()
     decisions = decisions_of(round_id)
     voided = [result for result in results if not is_valid_for(decisions.get(result.station_id), result)]
-    return len(voided), len(unpublished_stars(round_))
+    return {result.station_id: result.station.name for result in voided}, len(unpublished_stars(round_))
 
 
 def amendment_blockers(round_: Round) -> Sequence[Blocker]:

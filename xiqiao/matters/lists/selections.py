@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from sqlalchemy import ColumnElement, and_
+from sqlalchemy import ColumnElement, and_, or_, select
 
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import working_days_before
@@ -10,20 +10,30 @@ from xiqiao.core.authority import Person
 from xiqiao.core.dashboard import OLD_LABEL, TOWN_AHEAD, first_current_day
 from xiqiao.core.selections import NamedSelection, Selections
 from xiqiao.core.storage.statements import Rows
-from xiqiao.matters.models import Matter, MatterState
-from xiqiao.matters.queries import is_held_by, is_to_do, visible_matters
-from xiqiao.matters.settings import OFFICE_AFTER
+from xiqiao.matters.models import ACCEPT, Matter, MatterState, Step
+from xiqiao.matters.queries import (
+    has_complaint,
+    has_open_step,
+    is_answered,
+    is_held_by,
+    is_to_do,
+    needs_call,
+    visible_matters,
+)
+from xiqiao.matters.settings import OFFICE_AFTER, REMINDER_TIME
+from xiqiao.matters.steps import MatterEvent
 from xiqiao.rulebook.queries import in_force
 
 #: What a line needs to name a matter.
 TITLE_COLUMNS = Matter.title, Matter.track, Matter.is_direct
 
 
-def _open_matters(person: Person) -> Rows:
-    """Select the open matters, current before old ones."""
-    matters = visible_matters(person).where(Matter.state == MatterState.OPEN)
+def _matters_to_count(person: Person) -> Rows:
+    """Select the open and the dropped matters, current before old ones. An index skips the finished ones."""
+    matters = visible_matters(person).where(Matter.state.in_((MatterState.OPEN, MatterState.DROPPED)))
+    flags = has_open_step(ACCEPT).label("is_new"), has_complaint().label("is_complaint")
     in_order = matters.order_by(_is_old(), Matter.due_on, Matter.id)
-    return in_order.with_only_columns(Matter.due_on, *TITLE_COLUMNS)
+    return in_order.with_only_columns(Matter.id, Matter.stage, Matter.due_on, *TITLE_COLUMNS, *flags)
 
 
 def _is_old() -> ColumnElement[bool]:
@@ -39,7 +49,23 @@ def _is_due(_person: Person, on: date) -> ColumnElement[bool]:
 
 
 def _is_own(person: Person, on: date) -> ColumnElement[bool]:
-    return and_(is_held_by(person, on), is_to_do())
+    return and_(is_to_do(), is_held_by(person, on))
+
+
+def _is_to_call(person: Person, on: date) -> ColumnElement[bool]:
+    """SQL: a reporter must be phoned with the result. That ends with the rating, or a note on a dropped matter."""
+    entries = select(Step.entry).where(Step.matter_id == Matter.id).order_by(Step.id.desc())
+    is_dropped = entries.limit(1).scalar_subquery() == MatterEvent.DROPPED.value
+    is_to_rate = and_(Matter.state == MatterState.OPEN, is_answered())
+    has_result = or_(is_to_rate, and_(Matter.ended_on >= on - REMINDER_TIME, is_dropped))
+    return and_(has_result, needs_call(), is_held_by(person, on))
+
+
+def _by_age(name: str, whole: NamedSelection) -> dict[str, NamedSelection]:
+    """Split a selection into its current and its old matters."""
+    current = whole._replace(condition=lambda person, on: ~_is_old() & whole.condition(person, on))
+    old = whole._replace(condition=lambda person, on: _is_old() & whole.condition(person, on))
+    return {name: current, f"{name}_old": old._replace(label=f"{whole.label}，{OLD_LABEL}")}
 
 
 def _before_grace(on: date) -> date:
@@ -49,12 +75,12 @@ def _before_grace(on: date) -> date:
 
 MATTER_SELECTIONS = Selections(
     "matter.index",
-    _open_matters,
+    _matters_to_count,
     {
         "late": NamedSelection("逾期未办", _is_late),
         "long_late": NamedSelection("逾期未办，不含刚逾期的", _is_late, _before_grace),
         "due": NamedSelection("一周内到期", _is_due),
-        "own": NamedSelection("待我办理", lambda person, on: _is_own(person, on) & ~_is_old()),
-        "own_old": NamedSelection(f"待我办理，{OLD_LABEL}", lambda person, on: _is_own(person, on) & _is_old()),
+        **_by_age("own", NamedSelection("待我办理", _is_own)),
+        **_by_age("to_call", NamedSelection("待我联系反映人", _is_to_call, filters={"state": "all"})),
     },
 )
