@@ -325,7 +325,8 @@ def archive(app: Intranet, size: int) -> Steps:
         records = select(Meeting.id).filter_by(state=MeetingState.FINAL, source=Source.HERE)
         meeting_ids = db.session.scalars(records.limit(size)).all()
     page = office.post("/meetings/many", chosen=meeting_ids, act="archive")
-    yield "archiving records", _post(office, "/meetings/many/archive", **page.form("/meetings/many/archive")["fields"])
+    fields = page.form("/meetings/many/archive")["fields"] | {"chosen": meeting_ids}
+    yield "archiving records", _post(office, "/meetings/many/archive", **fields)
     yield "  its undo", _undo(office)
 
 
