@@ -6,8 +6,8 @@ from flask import url_for
 from tests.appraisal.office_figures import helpers as figures
 from tests.calendar.helpers import published
 from tests.conventions.routes import filled
-from tests.core.http.test_bodies import locks
 from tests.support.cast import unit
+from tests.support.locks import locks
 from xiqiao.calendar.models import Audience
 
 #: Limit of each view that states its own. Every other view has 2,000.

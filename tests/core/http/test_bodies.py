@@ -11,6 +11,7 @@ from tests.conventions.routes import filled
 from tests.files.samples import picture
 from tests.matters.telling import answered, code_of, receipt_url, switch
 from tests.rulebook.rules import set_rule
+from tests.support.locks import locks
 from tests.support.visitor import HTMX
 from xiqiao.appraisal.judging.marks_file import read_marks_file
 from xiqiao.appraisal.new_round.actions import Guest
@@ -64,10 +65,6 @@ def send(person, path, body, kind=FORM):
 def multipart(*sizes, is_file=False):
     head = b'--b\r\nContent-Disposition: form-data; name="%%04d"%s\r\n\r\n' % (b'; filename="a"' if is_file else b"")
     return b"".join(head % number + b"x" * size + b"\r\n" for number, size in enumerate(sizes)) + b"--b--\r\n"
-
-
-def locks(statements):
-    return [statement for statement in statements if "BEGIN IMMEDIATE" in statement or "pg_advisory" in statement]
 
 
 @pytest.mark.both_engines
