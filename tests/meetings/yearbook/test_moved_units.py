@@ -71,7 +71,7 @@ def test_correcting_a_wrong_parent_moves_earlier_years_too(in_db, visitor):
     lin.fill_in(path, is_correction="y", **values)
     with in_db:
         totals = [YearFigures(unit(name), YEAR, today()).total for name in ("上村", "下村")]
-        assert [(total.counts["members"], total.three_and_one) for total in totals] == [(2, 3), (4, 6)]
+        assert [(total.counts["members"], total.three_and_one_held) for total in totals] == [(2, 3), (4, 6)]
         assert len(roll(unit("下村"), date(YEAR, 12, 31))) == 4
 
 

@@ -104,17 +104,14 @@ def unpublished_stars(round_: Round) -> Sequence[UnpublishedStar]:
     ]
 
 
-def notice_periods(round_id: int, station_id: int | None = None) -> Iterator[tuple[date, date]]:
-    """Yield first and last day of the notice and of each published amendment.
-
-    With `station_id`, amendments that do not name this station are left out.
-    """
+def notice_periods(round_id: int, station_id: int) -> Iterator[tuple[date, date]]:
+    """Yield first and last day of the notice, and of each published amendment that names this station."""
     notice = published_notice(round_id)
     if notice is None or notice.until is None:
         return
     yield clock.local(notice.at).date(), notice.until
     for amendment in published_amendments(round_id):
-        is_named = station_id is None or any(star.station_id == station_id for star in amendment.stars)
+        is_named = any(star.station_id == station_id for star in amendment.stars)
         if amendment.published_at and amendment.until and is_named:
             yield clock.local(amendment.published_at).date(), amendment.until
 
