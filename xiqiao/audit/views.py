@@ -2,17 +2,16 @@
 
 from flask import Blueprint, Response
 from flask_login import current_user
-from wtforms import IntegerField, SelectField, StringField
-from wtforms.validators import NumberRange, Optional
+from wtforms import SelectField, StringField
+from wtforms.validators import Optional
 
 from xiqiao.audit.catalogue import CATALOGUE
 from xiqiao.audit.listing import filter_conditions, newest_entries, redaction_text
 from xiqiao.audit.queries import head
 from xiqiao.audit.record import record_access
 from xiqiao.core.authority import require
-from xiqiao.core.db import LARGEST_ID
 from xiqiao.core.fields import DayField, choices
-from xiqiao.core.filters import QueryForm
+from xiqiao.core.filters import QueryForm, id_argument
 from xiqiao.core.pages import render_page
 from xiqiao.core.paging import paginate
 
@@ -27,7 +26,7 @@ class LogFilter(QueryForm):
     since = DayField("从", [Optional()])
     until = DayField("到", [Optional()])
     #: Number of the last entry on the previous page.
-    before = IntegerField("", [Optional(), NumberRange(min=1, max=LARGEST_ID)])
+    before = id_argument()
 
 
 bp = Blueprint("audit", __name__, url_prefix="/log")

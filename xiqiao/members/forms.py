@@ -2,13 +2,12 @@
 
 from typing import Any
 
-from wtforms import HiddenField, IntegerField, SelectField, StringField
-from wtforms.validators import Length, NumberRange, Optional
+from wtforms import HiddenField, SelectField, StringField
+from wtforms.validators import Length, Optional
 
-from xiqiao.core.db import LARGEST_ID
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, enum_field
-from xiqiao.core.filters import QueryForm
+from xiqiao.core.filters import QueryForm, id_argument
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import local_path
 from xiqiao.core.text.phones import has_id_number
@@ -25,7 +24,7 @@ class DecisionQuery(QueryForm):
     #: Officers whom a branch without a committee has elected directly.
     secretary = StringField("", [Length(max=400)], default="")
     deputy_secretary = StringField("", [Length(max=400)], default="")
-    member = IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
+    member = id_argument()
     kind = enum_field("", PostKind, SelectField)
     on = DayField("", [Optional()])
     basis = StringField("", [Length(max=200)], default="")

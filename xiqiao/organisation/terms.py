@@ -1,13 +1,13 @@
 """届: the terms of a unit, from one election to the next. They may be entered before they begin."""
 
-from datetime import date, timedelta
+from datetime import date
 
 from sqlalchemy import Select, delete, select
 
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
-from xiqiao.core.dates import later
+from xiqiao.core.dates import ONE_DAY, later
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken, refuse
@@ -31,7 +31,7 @@ def begin_term(unit: Unit, *, began_on: date, due_on: date | None, basis: str, b
     if previous is not None:
         if began_on <= previous.began_on:
             raise RuleBroken(f"当选日期应在上一届（{day(previous.began_on)}）之后。", "began_on")
-        previous.ended_on = began_on - timedelta(days=1)
+        previous.ended_on = began_on - ONE_DAY
     term = Term(unit_id=unit.id, began_on=began_on, due_on=due_on, basis=basis)
     db.session.add(term)
     audit_log("unit.term_began", by=by, about=unit, since=day(began_on), until=day(due_on), basis=basis)

@@ -110,7 +110,7 @@ def store_document(document: Rendered, *, by: Person, at: datetime) -> File:
 def publish(round_: Round, *, by: Person, at: datetime) -> None:
     """Publish all documents of the stage that the round has just entered."""
     results = required_set(round_)
-    day = clock.local(at).date()
+    day = clock.local_day(at)
     documents = [
         *notice_documents(notice_paper(round_, day, round_.stage), results),
         *result_documents(round_, results),

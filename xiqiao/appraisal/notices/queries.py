@@ -109,11 +109,11 @@ def notice_periods(round_id: int, station_id: int) -> Iterator[tuple[date, date]
     notice = published_notice(round_id)
     if notice is None or notice.until is None:
         return
-    yield clock.local(notice.at).date(), notice.until
+    yield clock.local_day(notice.at), notice.until
     for amendment in published_amendments(round_id):
         is_named = any(star.station_id == station_id for star in amendment.stars)
         if amendment.published_at and amendment.until and is_named:
-            yield clock.local(amendment.published_at).date(), amendment.until
+            yield clock.local_day(amendment.published_at), amendment.until
 
 
 def last_objection_day(round_id: int) -> date | None:

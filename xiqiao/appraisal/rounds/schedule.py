@@ -44,7 +44,7 @@ def _is_stage_shown(round_: Round, stage: Stage) -> bool:
 def _planned_steps(round_: Round) -> Iterator[RoundStep]:
     return time_line(
         round_.stage,
-        since=clock.local(round_.stage_since).date(),
+        since=clock.local_day(round_.stage_since),
         lengths=round_.days,
         calendar=known_days(),
         today=clock.today(),

@@ -112,7 +112,7 @@ def confirm_amendment(amendment: Amendment, *, by: Person, at: datetime) -> None
         raise RuleBroken("这份更正公告已经发布，或者又重新准备过。请重新打开页面。")
     sign_second(round_, amendment.sign_off, amendment_blockers(round_), by=by, at=at)
     results = required_set(round_)
-    day = clock.local(at).date()
+    day = clock.local_day(at)
     amendment.until = end_of_notice(round_, day).day
     documents = notice_documents(amendment_paper(amendment, day), results)
     files = {document.kind: store_document(document, by=by, at=at) for document in documents}

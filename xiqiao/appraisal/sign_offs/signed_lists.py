@@ -47,8 +47,8 @@ def _register_signing(round_: Round, results: ResultSet, signed_on: date, *, by:
         raise RuleBroken(f"这份名单{day(round_.signed_on)}已经签好。")
     refuse("".join(star_blockers(round_, results)))
     # A list that is signed again cannot be older than the former signature.
-    earliest = round_.signed_on or clock.local(round_.stage_since).date()
-    if not earliest <= signed_on <= clock.local(at).date():
+    earliest = round_.signed_on or clock.local_day(round_.stage_since)
+    if not earliest <= signed_on <= clock.local_day(at):
         raise RuleBroken(f"签字日期要在{day(earliest)}到今天之间。", "met_on")
     is_unsigned = round_.signed_on is None
     if round_.stars_since is None or (is_unsigned and signed_on <= round_.stars_since + SIGNING_CORRECTION):

@@ -7,24 +7,18 @@ from typing import Any
 
 from flask import abort
 from flask_login import current_user
-from wtforms import IntegerField, SelectField, StringField
-from wtforms.validators import NumberRange, Optional
+from wtforms import SelectField, StringField
+from wtforms.validators import Optional
 
 from xiqiao.calendar.agenda.criteria import AgendaCriteria, Scope
 from xiqiao.calendar.events.fields import options_of
 from xiqiao.calendar.themes.queries import themes
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import holds_any
-from xiqiao.core.db import LARGEST_ID
 from xiqiao.core.fields import DayField, choices, of_enum
-from xiqiao.core.filters import QueryForm, page_number
+from xiqiao.core.filters import QueryForm, id_argument, page_number
 from xiqiao.core.roles import OFFICE
 from xiqiao.rulebook.definitions import YEARS
-
-
-def id_argument() -> IntegerField:
-    """Return a field for the optional id of a row."""
-    return IntegerField("", [Optional(), NumberRange(1, LARGEST_ID)])
 
 
 class CalendarQuery(QueryForm):

@@ -14,7 +14,7 @@ from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 from sqlalchemy.orm import aliased
 from wtforms import StringField
 
-from xiqiao.calendar.agenda.filters import CalendarQuery, EventFilter, id_argument
+from xiqiao.calendar.agenda.filters import CalendarQuery, EventFilter
 from xiqiao.calendar.agenda.queries import events_of_line
 from xiqiao.calendar.bulk.models import ActKind
 from xiqiao.calendar.models import OPEN_STATES, PUBLISHED_STATES, Event, EventState
@@ -25,6 +25,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.dates import parse_day
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.filters import id_argument
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.paging import list_fingerprint
 from xiqiao.organisation.models import Unit

@@ -4,7 +4,6 @@ from flask import Blueprint, Response, make_response, render_template, request
 from wtforms import SelectMultipleField, StringField
 from wtforms.validators import Optional
 
-from xiqiao.calendar.agenda.filters import id_argument
 from xiqiao.calendar.days.fields import PickedDayField
 from xiqiao.calendar.days.labels import sign_of
 from xiqiao.calendar.planning.day_picker import picker_of
@@ -14,7 +13,7 @@ from xiqiao.core.authority import require
 from xiqiao.core.clock import today
 from xiqiao.core.dates import parse_day
 from xiqiao.core.fields import ClockField
-from xiqiao.core.filters import QueryForm
+from xiqiao.core.filters import QueryForm, id_argument
 from xiqiao.core.http.ids import id_of
 
 bp = Blueprint("date", __name__, url_prefix="/calendar/days")

@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import Shift, shifted, working_days_before
-from xiqiao.core.dates import later
+from xiqiao.core.dates import ONE_DAY, later
 
 #: Days of the month that towns choose for their 主题党日.
 USUAL_PARTY_DAYS = (5, 10, 15, 20, 25)
@@ -27,7 +27,7 @@ def next_party_day(today: date) -> date:
     """Return the first usual day that leaves time to reply. Its day of the month becomes the town's rule."""
     day = today + TIME_TO_REPLY
     while day.day not in USUAL_PARTY_DAYS:
-        day += timedelta(days=1)
+        day += ONE_DAY
     return day
 
 

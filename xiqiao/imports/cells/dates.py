@@ -4,7 +4,7 @@ import re
 from datetime import date, timedelta
 from typing import Any
 
-from xiqiao.core.dates import COMPACT, PartialDate, UnreadableDate
+from xiqiao.core.dates import COMPACT, ONE_DAY, PartialDate, UnreadableDate
 from xiqiao.core.text.characters import plain_signs
 from xiqiao.imports.cells.readers import (
     NOTHING,
@@ -70,7 +70,7 @@ def partial_date(cell: Any) -> Value:
         return Repaired(cell["d"], f"表里是 {cell['was']}")
     text = REMARK_AFTER_DATE.sub("", plain_signs(text_of(cell)))
     if evening := LATE_EVENING.fullmatch(text):
-        next_day = date.fromisoformat(str(whole_date(evening[1]))) + timedelta(days=1)
+        next_day = date.fromisoformat(str(whole_date(evening[1]))) + ONE_DAY
         return Repaired(next_day.isoformat(), f"表里是 {text}")
     if not text or text in NOTHING or EMPTY_DATE.fullmatch(text):
         return None

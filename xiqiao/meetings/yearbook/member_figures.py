@@ -2,13 +2,13 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
-from datetime import date, timedelta
+from datetime import date
 from itertools import zip_longest
 
 from sqlalchemy import case, exists, func, or_, select
 from sqlalchemy.orm import aliased, joinedload
 
-from xiqiao.core.dates import eve
+from xiqiao.core.dates import ONE_DAY, eve
 from xiqiao.core.db import db
 from xiqiao.core.storage.aliases import shared_alias
 from xiqiao.core.storage.cache import cached
@@ -88,7 +88,7 @@ def _changes(
     for stay, next_stay in zip_longest(stays, stays[1:]):
         is_merger = stay.unit and stay.unit.successor_id and stay.unit.ended_on == stay.until
         if stay.until and not is_merger:
-            yield stay.unit_id, "moved_out", stay.until + timedelta(days=1)
+            yield stay.unit_id, "moved_out", stay.until + ONE_DAY
             if next_stay:
                 yield next_stay.unit_id, "moved_in", next_stay.since
     for fact in valid_facts(facts, *MILESTONES):
