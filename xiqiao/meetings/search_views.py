@@ -2,11 +2,10 @@
 
 from flask import Blueprint, Response
 from flask_login import current_user
-from wtforms import StringField
-from wtforms.validators import Length, Optional
 
 from xiqiao.core.authority import require
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.core.filters import text_argument
 from xiqiao.core.pages import render_page
 from xiqiao.meetings.queries import visible_meetings, without_void
 from xiqiao.meetings.search.results import hits_of
@@ -17,7 +16,7 @@ from xiqiao.meetings.views import RecordFilter
 class RecordSearchForm(RecordFilter):
     """Filter of the list of records, with the words to find. The list's own field `search` is not used here."""
 
-    words = StringField("关键词", [Optional(), Length(max=200)], default="")
+    words = text_argument("关键词", longest=200)
 
 
 bp = Blueprint("meeting_search", __name__)

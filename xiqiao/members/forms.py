@@ -7,7 +7,7 @@ from wtforms.validators import Length, Optional
 
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, enum_field
-from xiqiao.core.filters import QueryForm, id_argument
+from xiqiao.core.filters import QueryForm, id_argument, text_argument
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import local_path
 from xiqiao.core.text.phones import has_id_number
@@ -43,7 +43,7 @@ class FormFromRecord(Form):
 
 
 class NameSearch(QueryForm):
-    words = StringField("姓名或拼音", [Optional(), Length(max=40)], default="")
+    words = text_argument("姓名或拼音")
 
 
 class FormAboutPeople(Form):

@@ -4,11 +4,10 @@ from collections.abc import Callable, Iterable
 
 from flask import url_for
 from sqlalchemy import select
-from wtforms import SelectChoice, SelectField, StringField
-from wtforms.validators import Length, Optional
+from wtforms import SelectChoice, SelectField
 
 from xiqiao.core.fields import choices
-from xiqiao.core.filters import QueryForm
+from xiqiao.core.filters import QueryForm, text_argument
 from xiqiao.core.lookups import one_or_404
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import distinct_labels, unit_labels
@@ -17,7 +16,7 @@ from xiqiao.organisation.queries import distinct_labels, unit_labels
 class UnitSearch(QueryForm):
     """Filter of the pages on which people search for a unit."""
 
-    words = StringField("名称或拼音首字母", [Optional(), Length(max=40)], default="")
+    words = text_argument("名称或拼音首字母")
 
 
 def offer_units(field: SelectField, fits: Callable[[Unit], bool], empty_label: str = "") -> None:

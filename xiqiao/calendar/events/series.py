@@ -125,8 +125,7 @@ class Series(Model, Planned, Versioned):
     @property
     def gives_party_days(self) -> bool:
         """Return the same as `is_monthly_party_day`."""
-        is_party_day = any(kind.key == PARTY_DAY for kind in self.kinds)
-        return is_party_day and self.repeat in MONTHLY and self.audience is not Audience.INVITED
+        return self.has_kind(PARTY_DAY) and self.repeat in MONTHLY and self.audience is not Audience.INVITED
 
     @property
     def is_empty(self) -> bool:

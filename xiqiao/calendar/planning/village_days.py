@@ -35,7 +35,7 @@ def village_day_warning(event: Event, at: datetime) -> VillageDayWarning | None:
     unit = event.unit
     if not _is_village(unit):
         return None
-    is_party_day = event.state in OPEN_STATES and any(kind.key == PARTY_DAY for kind in event.kinds)
+    is_party_day = event.state in OPEN_STATES and event.has_kind(PARTY_DAY)
     if not is_party_day or any(holder.is_branch for holder in event.co_holders):
         return None
     is_recorded_by_branches = any(listener.is_branch for listener in event.units_as(Part.AUDIENCE))
@@ -55,9 +55,8 @@ def village_day_warning(event: Event, at: datetime) -> VillageDayWarning | None:
 
 def village_series_warning(series: Series) -> str:
     """Return the warning for a series of party days that count for no branch; else ""."""
-    is_party_day = any(kind.key == PARTY_DAY for kind in series.kinds)
     has_branches = series.is_for_all_branches or any(unit.is_branch for unit in series.audience_units)
-    return _warning_text(series.units) if is_party_day and not has_branches else ""
+    return _warning_text(series.units) if series.has_kind(PARTY_DAY) and not has_branches else ""
 
 
 def village_drafts_warning(drafts: Select[Event]) -> str:

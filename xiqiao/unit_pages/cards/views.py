@@ -5,15 +5,15 @@ from typing import Any
 from flask import Blueprint, Response, abort, request, url_for
 from flask_login import current_user
 from flask_wtf.file import FileField
-from wtforms import BooleanField, StringField
-from wtforms.validators import DataRequired, Length, Optional
+from wtforms import BooleanField
+from wtforms.validators import DataRequired
 
 from xiqiao.core.authority import may, require
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import VersionConflict
 from xiqiao.core.fields import ReadBy, field_of
-from xiqiao.core.filters import PageNumber, id_argument
+from xiqiao.core.filters import PageNumber, id_argument, text_argument
 from xiqiao.core.forms import EditForm, form_view
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.lookups import one_or_404
@@ -81,7 +81,7 @@ class DisplayFilter(PageNumber):
     """Filter for cards. `card` is the id of a single unit, place or member; `unit` is part of a branch's name."""
 
     card = id_argument()
-    unit = StringField("支部", [Optional(), Length(max=40)], default="")
+    unit = text_argument("支部")
 
 
 bp = Blueprint("display", __name__)
