@@ -8,9 +8,10 @@ import pytest
 from sqlalchemy import update
 
 from tests.accounts.access import CODE, FRESH, activate, disable, sign_in
+from tests.members.people import enrol
 from tests.support.cast import account, member, one
 from tests.support.database import count_of
-from xiqiao.accounts.admin.actions import issue_slip
+from xiqiao.accounts.admin.actions import issue_slip, open_account_for
 from xiqiao.accounts.models import Account, ActivationSlip
 from xiqiao.accounts.queries import ids_with_valid_slip
 from xiqiao.core.authority import No, _rules
@@ -113,6 +114,18 @@ def test_slips_of_a_unit_are_printed_in_batches_without_voiding_earlier_ones(in_
     rest = axi.post("/accounts/slips", unit=4, valid_slips="keep")
     assert (rest.html.count('class="slip"'), "请再按一次" in rest) == (1, False)
     assert len(in_db(ids_with_valid_slip)) == 3
+
+
+def test_more_accounts_than_one_print_holds_get_their_slips_page_by_page(in_db, visitor):
+    with in_db:
+        for number in range(101):
+            open_account_for(enrol(f"欧阳{chr(0x6C60 + number)}"), by=account("axi"), at=now())
+    axi = visitor("axi")
+    for label, count in (("打印本页的 50 张", 50), ("打印这 51 张", 51)):
+        page = axi.open("/accounts?state=without_slip")
+        button = next(form for form in page.document.forms if form["action"].startswith("/accounts/slips"))
+        printed = axi.post(button["action"], status=200, **button["fields"])
+        assert (label in page, printed.html.count("slip-code")) == (True, count)
 
 
 def test_valid_slips_are_replaced_only_after_confirmation(visitor, in_db, slip):

@@ -4,8 +4,8 @@ from flask import Blueprint, Response, url_for
 from flask_login import current_user
 
 from xiqiao.accounts.admin.local_actions import make_clerk
-from xiqiao.accounts.admin.slip_views import MOST_SLIPS, issue_and_show_slips
-from xiqiao.accounts.admin.views import member_choices
+from xiqiao.accounts.admin.slip_views import issue_and_show_slips
+from xiqiao.accounts.admin.views import MOST_SLIPS, member_choices
 from xiqiao.accounts.grants.role_differences import officers_without_clerk
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import may, require
