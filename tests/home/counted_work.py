@@ -43,7 +43,7 @@ from tests.organisation.helpers import elect
 from tests.support.actions import cancel_event, plan_event, reopen
 from tests.support.cast import account, member, person, unit
 from tests.support.days import ago, soon
-from xiqiao.accounts.models import Grant
+from xiqiao.accounts.models import Account, Grant
 from xiqiao.appraisal.models import ChangeKind, StationState
 from xiqiao.appraisal.objections.actions import ObjectionFacts, receive_objection
 from xiqiao.appraisal.panel.models import RecusalState
@@ -94,10 +94,10 @@ def add_records():
     """Meet one of the branch's earlier duties, and leave records at each step of their way."""
     final("东一", ago(100), "party_day")
     for days in (1, 2):
-        started("东一", day=ago(days))
-        awaiting("东一", day=ago(days + 15))
         reopen(finalised("东一", day=ago(days + 50)), "错字", at=now() - timedelta(days=45))
     for days in range(3, 7):
+        started("东一", day=ago(days))
+        awaiting("东一", day=ago(days + 15))
         give_back(awaiting("东一", day=ago(days)), "太简单", by=person("wen"), at=now())
         published("东一", ago(days), title="没有记录的")
     for name, day in (("东一", today()), ("东一", today()), ("东二", today()), ("西一", ago(70))):
@@ -132,6 +132,7 @@ def add_calendar_work():
     for days in (4, 5):
         day = soon(days)
         published("西一", day, title="联合", audience=["西一", "东一"], co_holders=[unit("东一")], wants_reply=True)
+        published(day=day, title="要回复的", wants_reply=True)
         cancel_event(published(day=day, title="取消的"), "台风")
         draft = plan_event(drawn_up(day=day, title="待定的"))
         draft.window_since, draft.window_until = today(), soon(9)
@@ -166,6 +167,9 @@ def add_register_work():
         transfer_member(member(name), unit("东一"), since=ago(1), basis="介绍信", by=None, at=now())
     for name, days in (("东一", -1), ("东二", 60), ("西一", 1000)):
         elect(unit(name), date(2026, 4, 1), soon(days))
+    db.session.execute(
+        update(Account).where(Account.login.in_(("mai", "jie"))).values(disabled_at=now(), disabled_reason="调走")
+    )
     for name, branch in (("郭美玲", "东二"), ("郭美玲", "西一"), ("潘秀珍", "樵东村")):
         db.session.add(Post(member=member(name), unit=unit(branch), kind=PostKind.SECRETARY, since=ago(9)))
 

@@ -35,7 +35,7 @@ from xiqiao.calendar.served_days import day_list_url, served_party_days
 from xiqiao.calendar.settings import ARTWORK_REMINDER_LENGTH, REPLY_AHEAD, SERVED_DAYS_AHEAD
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
-from xiqiao.core.dashboard import TodoItem, TodoSource, calendar_todo, folded, split_by_age
+from xiqiao.core.dashboard import MOST_UNFOLDED, TodoItem, TodoSource, calendar_todo, folded, split_by_age
 from xiqiao.core.dates import eve
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import brief_day, first_five
@@ -249,13 +249,13 @@ def _event_source(
         for events in split_by_age(db.session.scalars(query(account, today())), due):
             lines = []
             labels = []
-            for event in events:
+            for event in events[: MOST_UNFOLDED + 1]:
                 prefix = _unit_prefix(account, event) if names_units else ""
                 url = url_for("event.show", event_id=event.id, _anchor=anchor)
                 title = title_for_one.format(event.title)
                 lines.append(calendar_todo(title, prefix + near_day_text(event), action, url, due=due(event)))
                 labels.append(prefix + event.title)
-            yield from folded(lines, title_for_several, first_five(dict.fromkeys(labels)))
+            yield from folded(lines, title_for_several, first_five(dict.fromkeys(labels)), count=len(events))
 
     return TodoSource(items, roles, query, feature=feature)
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import Enum
-from functools import partial
+from functools import cached_property, partial
 from typing import Any, TypeVar
 
 from flask import current_app, url_for
@@ -31,6 +31,10 @@ _OLD_AFTER = timedelta(days=30)
 OLD_LABEL = f"逾期超过 {_OLD_AFTER.days} 天"
 #: Days ahead for which 全镇概览 shows deadlines.
 TOWN_AHEAD = timedelta(days=7)
+#: Most items of a daily job that get a line each, so that one press opens any of them.
+MOST_APART = 3
+#: Most items that a line unfolds. The office may look after hundreds of branches.
+MOST_UNFOLDED = 50
 
 
 def first_current_day() -> date:
@@ -80,7 +84,7 @@ class TodoItem:
     #: First deadline of the current work, if the item also holds old work.
     current_due: date | None = None
 
-    @property
+    @cached_property
     def is_old(self) -> bool:
         return not (self.is_first or self.current_due) and is_old(self.due)
 
@@ -111,13 +115,21 @@ organisation_todo = partial(TodoItem, WorkArea.ORGANISATION)
 administration_todo = partial(TodoItem, WorkArea.ADMINISTRATION)
 
 
-def folded(items: Sequence[TodoItem], title: str, detail: str, *, most: int = 1) -> Sequence[TodoItem]:
-    """Return up to `most` items as they are, and more as one item that unfolds them. The count fills `title`."""
+def folded(items: Sequence[TodoItem], title: str, detail: str, *, most: int = 1, count: int = 0) -> Sequence[TodoItem]:
+    """Return up to `most` items as they are, and more as one item that unfolds them. Their number fills `title`.
+
+    A caller with very many rows passes their `count`, and items for only the first `MOST_UNFOLDED + 1`.
+    """
     if len(items) <= most:
         return items
+    count = count or len(items)
     items = sorted(items, key=lambda item: item.is_old)
+    rows = items[:MOST_UNFOLDED]
+    if count > MOST_UNFOLDED:
+        following = items[MOST_UNFOLDED]
+        rows.append(replace(following, title=f"还有 {count - MOST_UNFOLDED} 项", detail=f"下一项是{following.title}"))
     first = min(items, key=lambda item: item.sort_key)
-    line = replace(first, title=title.format(len(items)), detail=detail, action="查看明细", sub_items=items)
+    line = replace(first, title=title.format(count), detail=detail, action="查看明细", sub_items=rows)
     return [line.with_deadlines([item.due for item in items if item.due])]
 
 

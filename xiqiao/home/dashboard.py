@@ -12,7 +12,7 @@ from xiqiao.calendar.days.texts import last_day_until, near_day_text
 from xiqiao.calendar.models import Event, NoticeKind
 from xiqiao.calendar.reminders.queries import Notice, closes_at, last_of_each_event
 from xiqiao.core.clock import local_day, today
-from xiqiao.core.dashboard import TodoItem, TodoSource, WorkArea, calendar_todo, folded, lines_of
+from xiqiao.core.dashboard import MOST_APART, TodoItem, TodoSource, WorkArea, calendar_todo, folded, lines_of
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import OFFICE
 from xiqiao.home.suggestions.queries import SUGGESTION_SELECTIONS
@@ -44,7 +44,7 @@ def _change_line(notice: Notice) -> TodoItem:
 
 
 def _reply_lines(news: Sequence[Notice]) -> Iterator[TodoItem]:
-    """Yield each request for a lecture, and one line for all events that wait for a reply."""
+    """Yield each request for a lecture, and the events that wait for a reply."""
     events = [notice.event for notice in news if notice.kind is NoticeKind.REPLY]
     for lecture in (event for event in events if event.asked_at):
         yield calendar_todo(
@@ -61,7 +61,7 @@ def _reply_lines(news: Sequence[Notice]) -> Iterator[TodoItem]:
         )
         for event in unanswered
     ]
-    yield from folded(lines, "{} 项活动待您回复", first_five(event.title for event in unanswered))
+    yield from folded(lines, "{} 项活动待您回复", first_five(event.title for event in unanswered), most=MOST_APART)
 
 
 def _event_url(event: Event) -> str:

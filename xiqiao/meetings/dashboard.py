@@ -16,7 +16,7 @@ from xiqiao.calendar.days.working_days import add_working_days
 from xiqiao.calendar.models import Event
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import local_day, now, today
-from xiqiao.core.dashboard import TodoItem, TodoSource, folded, meeting_todo, split_by_age
+from xiqiao.core.dashboard import MOST_APART, TodoItem, TodoSource, folded, meeting_todo, split_by_age
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.roles import BRANCH, LOCAL, OFFICE
@@ -24,7 +24,6 @@ from xiqiao.core.storage.cache import cached
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.core.storage.subqueries import is_among
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.meetings.duties.kind_table import kind_names
 from xiqiao.meetings.duties.queries import in_use_since
 from xiqiao.meetings.duties.rules import Duty, DutyKey, duty_rules
 from xiqiao.meetings.duties.selections import omitted_months_note, pressing_duties, served_duties
@@ -33,7 +32,7 @@ from xiqiao.meetings.models import OPEN, Meeting, MeetingState, MeetingVersion, 
 from xiqiao.meetings.policy import is_insider, is_kept_in
 from xiqiao.meetings.queries import load_relations
 from xiqiao.meetings.records.earlier_versions import ReadableVersions
-from xiqiao.meetings.settings import FINAL_WITHIN, LINES_ON_DASHBOARD, OLDEST_MEETING, YEARBOOK_DAY
+from xiqiao.meetings.settings import FINAL_WITHIN, OLDEST_MEETING, YEARBOOK_DAY
 from xiqiao.meetings.tasks.dashboard import TASK_SOURCES
 from xiqiao.meetings.unit_queries import names_looked_after, only_branch
 from xiqiao.meetings.workflow.dashboard import REGISTRATION_SOURCE
@@ -60,7 +59,7 @@ def _duty_lines(account: Account) -> Iterator[TodoItem]:
         is_of_branch = branch is not None and all(duty.debtor.path.startswith(branch.path) for duty in duties)
         notes = (
             _reminder_text(duties, reminded_by, names_debtors=not is_of_branch),
-            _kind_counts_text(duties),
+            _kind_counts_text(duties, served.boards[0].names),
             "" if is_of_branch else omitted_months_note(account),
         )
         yield meeting_todo(
@@ -80,8 +79,7 @@ def _reminder_text(duties: Sequence[Duty], reminded_by: Mapping[DutyKey, str], *
     return f"{reminded_by[reminded[-1].key]}已提醒{debtors}"
 
 
-def _kind_counts_text(duties: Sequence[Duty]) -> str:
-    names = kind_names()
+def _kind_counts_text(duties: Sequence[Duty], names: Mapping[str, str]) -> str:
     counts = Counter([duty.rule.kind_key for duty in duties])
     return "、".join([f"{names.get(key, key)} {count} 项" for key, count in counts.items()])
 
@@ -187,7 +185,7 @@ def _event_lines(events: Sequence[Event], unit_names: Mapping[int, str]) -> Sequ
         due = _deadline(event.last_possible_day)
         lines.append(meeting_todo(f"请记录：{event.title}", detail, "填写记录", url, due=due))
         labels.append(names or event.title)
-    most = 1 if unit_names or lines[0].is_old else LINES_ON_DASHBOARD
+    most = 1 if unit_names or lines[0].is_old else MOST_APART
     return folded(lines, "{} 次会议未记录", first_five(dict.fromkeys(labels)), most=most)
 
 
@@ -218,7 +216,7 @@ def _draft_lines(account: Account) -> Iterator[TodoItem]:
         else:
             drafts.append(meeting)
     for lines in split_by_age(corrections, lambda line: line.due):
-        yield from folded(lines, "{} 份会议记录待修改", "退回修改或者重新打开的", most=LINES_ON_DASHBOARD)
+        yield from folded(lines, "{} 份会议记录待修改", "退回修改或者重新打开的", most=MOST_APART)
     for group in split_by_age(drafts, lambda draft: _deadline(draft.day)):
         yield from _unfinished_lines(group)
     if submitted:
@@ -236,7 +234,7 @@ def _unfinished_lines(drafts: Sequence[Meeting]) -> Sequence[TodoItem]:
         )
         for draft in drafts
     ]
-    return folded(lines, "{} 份会议记录未完成", lines[0].detail)
+    return folded(lines, "{} 份会议记录未完成", lines[0].detail, most=1 if lines[0].is_old else MOST_APART)
 
 
 def _signature_lines(
@@ -255,7 +253,7 @@ def _signature_lines(
                 meeting_todo(f"记录待签字：{meeting.sitting.title}", detail, action, url, _record_deadline(meeting))
             )
     for group in split_by_age(lines, lambda line: line.due):
-        yield from folded(group, "{} 份会议记录待签字", group[0].detail)
+        yield from folded(group, "{} 份会议记录待签字", group[0].detail, most=1 if group[0].is_old else MOST_APART)
 
 
 def _is_of_own_branch(account: Account, meeting: Meeting) -> bool:

@@ -41,7 +41,7 @@ def test_final_record_keeps_its_words(lin, in_db):
 
 def test_printed_drafts_wait_on_the_dashboard_and_are_signed_without_a_warning(visitor, in_db):
     feng = visitor("feng")
-    assert "2 份会议记录待签字" in feng.open("/")
+    assert feng.open("/").words.count("记录待签字：") == 2
     for meeting_id in (2, 3):
         path = f"/meetings/{meeting_id}/confirmation/paper"
         assert "已经过时" not in feng.open(path)

@@ -13,7 +13,7 @@ from xiqiao.core.authority import Person, holds_any, verdict
 from xiqiao.core.clock import start_of_day, today
 from xiqiao.core.dashboard import TodoItem, TodoSource, administration_todo, folded
 from xiqiao.core.db import db
-from xiqiao.core.display.formatting import day, first_five
+from xiqiao.core.display.formatting import day, first_five, one_or_many
 from xiqiao.core.roles import LOCAL, OFFICE
 from xiqiao.core.storage.cache import cached
 from xiqiao.home.handovers.handover import Handover
@@ -141,14 +141,18 @@ def _difference_lines(account: Account) -> Iterator[TodoItem]:
     handovers = db.session.scalars(open_handovers())
     settled_ids = {account_id for handover in handovers for account_id in (handover.account_id, handover.heir_id)}
     unsettled = [line for line in _differences_on(today()) if line.account_id not in settled_ids]
-    changes_roles = account.holds("security_admin")
-    trouble, action = ("授权和任职不一致", "办理") if changes_roles else ("工作未交接", "办理交接")
-    shown = [line for line in unsettled if changes_roles or line.has_grant]
-    items = []
-    for line in shown:
-        url = url_for("grant_review.review") if changes_roles else url_for("handover.new", account_id=line.account_id)
-        items.append(administration_todo(f"{line.name}的{trouble}", line.why, action, url, due=today()))
-    yield from folded(items, "{} 处" + trouble, first_five(dict.fromkeys(line.name for line in shown)))
+    if not account.holds("security_admin"):
+        leavers = [line for line in unsettled if line.has_grant]
+        items = []
+        for line in leavers:
+            url = url_for("handover.new", account_id=line.account_id)
+            items.append(administration_todo(f"{line.name}的工作未交接", line.why, "办理交接", url, due=today()))
+        yield from folded(items, "{} 处工作未交接", first_five(dict.fromkeys(line.name for line in leavers)))
+    elif unsettled:
+        names = [line.name for line in _differences_on(today())]  # the page also lists those of an open handover
+        title = one_or_many(names, "{}的授权和任职不一致", "{} 处授权和任职不一致")
+        detail = first_five(dict.fromkeys(names)) if len(names) > 1 else unsettled[0].why
+        yield administration_todo(title, detail, "办理", url_for("grant_review.review"), due=today())
 
 
 TODO_SOURCES = (

@@ -28,6 +28,11 @@ class ServedDuties(NamedTuple):
     own: Sequence[Duty]
     #: Other duties of a village whose 审核人 also works for a branch, and so has only that on her board.
     others: Sequence[Duty]
+    boards: Sequence[DutyBoard]
+
+    def draft_id(self, duty: Duty) -> int | None:
+        """Return the id of a record that will meet the duty once it is final."""
+        return next((record.meeting_id for board in self.boards for record in board.open_records(duty)), None)
 
 
 def owed_meetings(account: Account) -> DutyBoard | None:
@@ -59,9 +64,9 @@ def served_duties(account: Account) -> ServedDuties:
     board = owed_meetings(account)
     own_paths = tuple(served_paths(account))
     paths = [path for path in account.reach(*LOCAL) if not path.startswith(own_paths)]
-    duties = board_of(paths, recent_period(paths, today())).duties if paths else ()
-    others = [duty for duty in duties if not duty.debtor.path.startswith(own_paths)]
-    return ServedDuties(board.duties if board else (), others)
+    beside = board_of(paths, recent_period(paths, today())) if paths else None
+    others = [duty for duty in beside.duties if not duty.debtor.path.startswith(own_paths)] if beside else []
+    return ServedDuties(board.duties if board else (), others, [each for each in (board, beside) if each])
 
 
 def pressing_duties(account: Account, served: ServedDuties) -> tuple[Mapping[str, list[Duty]], Mapping[DutyKey, str]]:
@@ -70,7 +75,7 @@ def pressing_duties(account: Account, served: ServedDuties) -> tuple[Mapping[str
     Selected are the lacking duties that are reminded, and those of the person's board whose period is over.
     """
     on = today()
-    own, others = ([duty for duty in duties if duty.lacking] for duties in served)
+    own, others = ([duty for duty in duties if duty.lacking] for duties in (served.own, served.others))
     reminders = db.session.scalars(_reminders(account, on)) if own or others else ()
     reminded_by = {reminder.key: reminder.by_name for reminder in reminders}
     duties = [duty for duty in own if duty.period.until < on or duty.key in reminded_by]
