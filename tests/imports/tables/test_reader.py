@@ -6,6 +6,7 @@ from openpyxl.styles import Font
 from tests.imports.books import book, on_disk, raw_sheet, roster
 from tests.imports.staged import reading, tables_of
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.imports.formats.text_sheets import text_sheet
 from xiqiao.imports.formats.workbook import unpack
 from xiqiao.imports.tables.rows import NOTE, WARNING
 from xiqiao.members.importing.importer import MembersImporter
@@ -29,6 +30,11 @@ def test_headerless_sheet_gives_a_warning_only_if_no_other_sheet_has_the_list():
         finding.level
         for finding in tables_of(MembersImporter, notes, "姓名 性别", raw_sheet("性别 手机", name="乙")).findings
     ] == [NOTE, WARNING]
+
+
+def test_warning_names_a_typed_separator_that_split_no_line():
+    (warning,) = reading(MembersImporter, text_sheet("名册\n姓名，性别\n陆金，女".encode(), "表.csv"))
+    assert "各列是用“，”或“|”隔开的" in warning
 
 
 def test_header_shared_by_several_sheets_points_to_the_sheet_where_it_excludes_rows():

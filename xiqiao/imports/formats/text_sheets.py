@@ -66,7 +66,8 @@ def text_sheet(content: bytes, name: str) -> RawSheet:
 def _separator(text: str) -> str:
     """Return the separator that most of the first lines contain, or of several such, the most frequent one.
 
-    A typed separator counts only if most lines have it, and lack the usual one.
+    A typed separator counts only if most lines lack the usual one and all have it. In a single column of texts with
+    commas, the header has none.
     """
     top = QUOTED.sub("", text[:4000] + text[4000:].partition("\n")[0])  # half a line could tip the count
     lines = [line for line in top.splitlines() if line.strip()]
@@ -76,4 +77,4 @@ def _separator(text: str) -> str:
 
     usual = max(SEPARATORS, key=usage)
     typed = max(TYPED_SEPARATORS, key=usage)
-    return typed if usage(usual)[0] < len(lines) / 2 < usage(typed)[0] else usual
+    return typed if usage(usual)[0] < len(lines) / 2 and usage(typed)[0] == len(lines) else usual
