@@ -69,6 +69,17 @@ def test_overdue_report_counts_for_a_successor_only_in_periods_that_end_after_th
     ]
 
 
+@pytest.mark.both_engines
+def test_overdue_report_keeps_its_unit_of_each_day_after_two_mergers():
+    accepted(reported()).due_on = ago(5)
+    branches = [unit("东一"), unit("西一"), unit("东二")]
+    end(branches[0], branches[1], on=ago(1))
+    end(branches[1], branches[2])
+    assert [[*answered_in_time(branches, ago(30), until)] for until in (ago(1), today(), soon(1))] == [
+        [branch.id] for branch in branches
+    ]
+
+
 def days_later(matter, days):
     """Move all that was done in a matter that many days into the past."""
     past = timedelta(days=days)

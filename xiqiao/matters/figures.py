@@ -115,9 +115,11 @@ def complete_decisions(units: Sequence[Unit], since: date, until: date) -> Mappi
 
 
 def unit_id_on(on: date) -> ColumnElement[int]:
-    """SQL: the unit whose matter this was on a day, whatever merger came later."""
+    """SQL: the unit whose matter this was on a day. Of the units that mergers took it from, two are known."""
     former_ids = select(Unit.id).where(Unit.ended_on >= on).correlate(None)
-    return case((Matter.former_unit_id.in_(former_ids), Matter.former_unit_id), else_=Matter.unit_id)
+    first_id = Matter.former_unit_id
+    second_id = select(Unit.successor_id).where(Unit.id == first_id).correlate(Matter).scalar_subquery()
+    return case((first_id.in_(former_ids), first_id), (second_id.in_(former_ids), second_id), else_=Matter.unit_id)
 
 
 def _unit_figures(
