@@ -93,3 +93,8 @@ def test_table_links_are_large_enough_to_tap_and_extra_filters_unfold(walker):
     assert page.locator("tbody > tr").count() == 1
     page.get_by_label("名称或拼音首字母").press("Enter")
     lin.sees("条件 1")
+
+
+def test_figures_of_the_year_show_their_last_column_at_1024_px(walker):
+    lin = walker("lin", size="1024x768").open("/meetings/books/1")
+    assert lin.page.get_by_role("region", name="各单位情况").evaluate("box => box.scrollWidth <= box.clientWidth")
