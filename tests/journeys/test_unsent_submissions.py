@@ -83,6 +83,17 @@ def test_correction_of_a_refused_mark_waits_for_another_submission(walker, house
     assert (submitted_ids(house), marks_of(house.app)[TITLE]) == ([1], "B")
 
 
+def test_resending_a_refused_mark_keeps_the_submission(walker, house):
+    judge = open_day(walker, house)
+    judge.forgiven += ("422",)
+    with judge.without_network():
+        submit_offline(judge)
+        judge.page.route("**/sheets/1/marks/2", lambda route: route.continue_(post_data="entry=E"), times=1)
+    judge.page.locator("[data-settle-here]").get_by_role("button", name="重新上传").click()
+    expect(judge.page.locator("[data-outcome]:visible")).to_contain_text("✓ 已提交")
+    assert submitted_ids(house) == [1]
+
+
 @pytest.mark.parametrize("submits_offline", [False, True])
 def test_submission_whose_response_was_lost_is_withdrawn_without_a_conflict(walker, house, submits_offline):
     def lose_response(route):
