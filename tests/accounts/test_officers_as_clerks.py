@@ -36,6 +36,7 @@ def test_each_grantor_is_offered_only_whom_the_single_forms_allow(ids, visitor):
     offered = {login: [name for name in OFFICERS if name in page.words] for login, page in pages.items()}
     assert offered == {"lin": ["苏雪梅", "区文杰"], "aan": ["区文杰", "周小敏"]}
     assert " checked" not in pages["lin"].html
+    assert "区文杰，西一" in pages["lin"].words, "only namesakes show a month"
     for name in ("罗耀祥", "周小敏"):
         visitor("lin").post(PAGE, status=422, members=ids[name])
 

@@ -37,7 +37,7 @@ def give() -> Response:
     all_officers = officers_without_clerk()
     officers = {member.id: (member, account) for member, account in all_officers if _may_make_clerk(account)}
     form = OfficersForm()
-    form.members.choices = choices(member_choices(member for member, _ in officers.values()))
+    form.members.choices = choices(member_choices([member for member, _ in officers.values()]))
 
     def make_clerks() -> list[Account]:
         ticked = [officers[key] for key in dict.fromkeys(form.members.data)]
