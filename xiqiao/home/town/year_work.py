@@ -23,9 +23,7 @@ HOW_EVENTS_COUNT = "活动按日历算：本级和下级承办或列为参加单
 
 def stars_of_year(figures: YearFigures) -> list[StarRecord]:
     """Return the stars that the year's rounds announced for the unit's places. A place's last round counts."""
-    records = {
-        record.station.place_id: record for record in star_records()[::-1] if record.station.round.year == figures.year
-    }
+    records = {record.station.place_id: record for record in star_records(year=figures.year)[::-1]}
     return [
         record
         for _, record in sorted(records.items())

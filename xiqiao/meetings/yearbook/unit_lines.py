@@ -7,7 +7,7 @@ from datetime import date
 from xiqiao.core.display.formatting import day
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.documents.workbooks import NO_FIGURE, Sheet, Value
-from xiqiao.meetings.duties.rules import Duty, DutyState
+from xiqiao.meetings.duties.rules import Duty
 from xiqiao.meetings.yearbook.figures import MAIN_KINDS, UnitFigures, YearFigures, omitted_duties_text, sum_of
 from xiqiao.organisation.models import Unit, path_order
 
@@ -29,8 +29,14 @@ class UnitLine:
             if not duty.why_not:
                 self.owed[duty.rule.kind_key] += duty.owed
                 self.met[duty.rule.kind_key] += len(duty.met_by)
-                if duty.lacking and duty.state(today) is DutyState.LATE:
+                if duty.deadline(today) < today:
                     self.late_count += duty.lacking
+
+    def add_duties_of(self, line: "UnitLine") -> None:
+        self.owed.update(line.owed)
+        self.met.update(line.met)
+        self.late_count += line.late_count
+        self.is_partly_unknown |= line.is_partly_unknown
 
     @property
     def state_text(self) -> str:
@@ -68,7 +74,9 @@ class UnitTable:
         # A branch that ended during the year may have duties and no figures.
         units = sorted({*rows, *duties}, key=lambda unit: path_order(figures.paths[unit.id]))
         self.lines = [UnitLine(unit, sum_of(rows[unit]), duties[unit], figures.today) for unit in units]
-        self.total = UnitLine(figures.unit, figures.total, asked, figures.today)
+        self.total = UnitLine(figures.unit, figures.total, (), figures.today)
+        for line in self.lines:
+            self.total.add_duties_of(line)
         self.kind_names = {
             key: name for key, name in figures.kind_names.items() if key in (*MAIN_KINDS, *self.total.owed)
         }
