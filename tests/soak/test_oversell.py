@@ -19,7 +19,7 @@ from tests.support.visitor import Visitor
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.audit.models import Entry
 from xiqiao.audit.queries import first_error
-from xiqiao.calendar.models import Audience, SignUp
+from xiqiao.calendar.models import Audience, Event, SignUp
 from xiqiao.calendar.replies import sign_ups as answering
 from xiqiao.calendar.replies.sign_ups import count_taken
 from xiqiao.core.clock import now
@@ -42,10 +42,12 @@ def codes(app):
 def tap(app, code, event_id, verb, go):
     """Press the button that one's card leads to, as soon as everybody is ready; again while it is busy."""
     person = Visitor(app)
-    token = person.token()
+    with app.app_context():
+        hours = str(db.session.get_one(Event, event_id).hours)
+    fields = {"csrf_token": person.token(), "hours": hours}
     go.wait(PATIENCE)
     for _ in range(50):
-        status = person.client.post(f"/c/{code}/events/{event_id}/{verb}", data={"csrf_token": token}).status_code
+        status = person.client.post(f"/c/{code}/events/{event_id}/{verb}", data=fields).status_code
         if status != 503:
             return status
     return 503
