@@ -1,4 +1,4 @@
-"""What a view decides before its request takes the write lock: that too much is ticked, or that nothing is stored."""
+"""Checks that run before a request takes the write lock: whether too much is ticked, and whether it only reads."""
 
 from collections.abc import Callable
 from typing import Any, TypeVar
@@ -19,6 +19,7 @@ def most_ticks(limit: int, **by_act: int) -> Callable[[_View], _View]:
     """Decorate a view with the limit of its lists. A keyword gives another limit to the button `act` of that value."""
 
     def mark(view: _View) -> _View:
+        # Functions take attributes, which their type does not say.
         view.most_ticks = lambda: by_act.get(request.form.get("act", ""), limit)  # type: ignore[attr-defined]
         return view
 
