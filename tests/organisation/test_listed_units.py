@@ -4,6 +4,7 @@ from tests.organisation.helpers import names
 from tests.organisation.unit_tables import is_branch, units
 from tests.support.helpers import cases
 from xiqiao.imports.tables.rows import Row
+from xiqiao.organisation.importing.higher_column import find_row_unit
 from xiqiao.organisation.listed_units import ListedUnits
 
 UNITS = units("""
@@ -71,7 +72,7 @@ def test_unit_of_an_imported_list_is_taken_from_its_title_before_its_sheet_or_fi
     finder = ListedUnits(UNITS.values())
     for titles, found in cases(OWNERS):
         assert result(finder.find_owner(row(titles), is_branch)) == found, titles
-    assert [result(finder.of_row(row(title))) for title in ("樵西村党员名册", "樵东村东二党支部名册")] == [
+    assert [result(find_row_unit(row(title), finder)) for title in ("樵西村党员名册", "樵东村东二党支部名册")] == [
         "樵西村",
         "东二",
     ]

@@ -10,7 +10,7 @@ from xiqiao.core.fields import choices
 from xiqiao.core.filters import QueryForm, text_argument
 from xiqiao.core.lookups import one_or_404
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import distinct_labels, unit_labels
+from xiqiao.organisation.queries import distinct_labels, unit_label, unit_labels
 
 
 class UnitSearch(QueryForm):
@@ -36,4 +36,4 @@ def unit_or_404(unit_id: int) -> Unit:
 
 def back_to(unit: Unit) -> tuple[str, str]:
     """Return the link from a form to the page of the unit."""
-    return url_for("network.show", unit_id=unit.id), unit.short_name
+    return url_for("network.show", unit_id=unit.id), unit_label(unit)

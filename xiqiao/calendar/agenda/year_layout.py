@@ -8,6 +8,7 @@ from xiqiao.calendar.agenda.lines import AgendaLine
 from xiqiao.calendar.days.texts import weekday
 from xiqiao.calendar.models import Layer
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.organisation.queries import unit_label
 
 #: With more rows than this, rare events of villages and branches share one row for each theme.
 MOST_ROWS = 28
@@ -134,7 +135,7 @@ def _row(agenda: Sequence[AgendaLine], year: int, *, is_shared: bool) -> PlanRow
 
 def _usual_holder(agenda: Sequence[AgendaLine]) -> str:
     """Name the unit that holds most of the events. A branch's row may begin with a day at which it is a guest."""
-    names = [line.event.unit.short_name for line in agenda if line.event]
+    names = [unit_label(line.event.unit) for line in agenda if line.event]
     return max(names, key=names.count)
 
 

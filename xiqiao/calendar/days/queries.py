@@ -18,6 +18,7 @@ from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.text.lists import grouped_rows
+from xiqiao.organisation.queries import unit_label
 
 
 @dataclass(frozen=True)
@@ -34,7 +35,7 @@ class EventsOnDayOff:
     @property
     def units_text(self) -> str:
         unit_count = len({event.unit_id for event in self.events})
-        return self.first.unit.short_name if unit_count == 1 else f"{unit_count} 个单位"
+        return unit_label(self.first.unit) if unit_count == 1 else f"{unit_count} 个单位"
 
     def confirm(self) -> None:
         """Keep the events on their holiday, so that they are not listed again. This is not logged."""

@@ -13,6 +13,7 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.hooks import Hook
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import unit_label
 
 
 @dataclass(frozen=True)
@@ -74,7 +75,7 @@ def refuse_contradicting_leaves(event: Event, members: Iterable[Member], *, by: 
             mark = record.marks.get(member.id)
             if mark is None:
                 continue
-            name = f"{record.unit.short_name}的会议记录"
+            name = f"{unit_label(record.unit)}的会议记录"
             if not record.is_readable:
                 if record.is_complete:
                     raise RuleBroken(f"{member.name}的出席情况以{name}为准，请假请告诉记录人。")

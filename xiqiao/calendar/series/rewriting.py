@@ -33,6 +33,7 @@ from xiqiao.core.text.lists import grouped_rows
 from xiqiao.jobs.models import Job, JobState
 from xiqiao.jobs.queue import job, queue_job
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import unit_label
 
 #: Kind of the job that writes the events of further units.
 REWRITE = "calendar.series"
@@ -174,7 +175,7 @@ class Rewriting:
         event.is_provisional = actual.is_provisional and not event.is_own_way
         old_plan = plan_on(self.old_series, event.unit, event.day)
         new_plan = keep_own_changes(plan_on(series, event.unit, actual.day), event, old_plan=old_plan)
-        subject = f"{event.unit.short_name}{short_day(event.day)}的一次"
+        subject = f"{unit_label(event.unit)}{short_day(event.day)}的一次"
         try:
             with db.session.begin_nested():
                 apply_plan(event, new_plan, reason=self.reason, by=self.by, at=self.at, is_by_hand=False)

@@ -47,6 +47,7 @@ from xiqiao.core.pages import flash_message, redirect_to, render_page
 from xiqiao.core.paging import paginate
 from xiqiao.files.store import digest_of
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import unit_label
 
 
 class EndForm(Form):
@@ -176,7 +177,7 @@ def _preview_or_save(form: SeriesForm, unit: Unit) -> Series | None:
             form.new_end = series.until
     form.preview = preview_of(series, today(), replaced=form.old_series)
     days = [occurrence.actual.day.isoformat() for occurrence in form.preview.dates]
-    form.holder_names = [holder.short_name for holder in series.units]
+    form.holder_names = [unit_label(holder) for holder in series.units]
     form.village_warning = village_series_warning(series)
     unit_ids = [holder.id for holder in series.units]
     digest = digest_of(f"{days}{unit_ids}{form.preview.event_count}{form.new_end or ''}".encode())

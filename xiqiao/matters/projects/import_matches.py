@@ -16,6 +16,7 @@ from xiqiao.matters.models import Matter, MatterState, Track
 from xiqiao.matters.projects.rules import ProjectSnapshot, list_of_year, sheet_now
 from xiqiao.matters.queries import WHOLE
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import unit_label
 from xiqiao.organisation.unit_names import normalised_name
 
 #: Answers to the question about a namesake of an earlier year. They are stored, so do not reword them.
@@ -79,7 +80,7 @@ class KnownProjects:
         of_unit = [known for known in namesakes if known.unit.id == listed.unit.id and not known.is_unplanned]
         for known in of_unit:
             if _is_same_project(known, listed, year):
-                reason = f"{known.unit.short_name}已有这个项目（{known.label}）。是另一个的，请换个名称再传。"
+                reason = f"{unit_label(known.unit)}已有这个项目（{known.label}）。是另一个的，请换个名称再传。"
                 return RowOutcome(
                     Action.SAME, listed.name, row, reason=reason, changes=_doubt_if_missing(known, list_year)
                 )
@@ -99,7 +100,7 @@ class KnownProjects:
         of_unit = (known for known in namesakes if known.unit.id == listed.unit.id)
         if not namesakes or any(row.answers.get(_question(row, known)) == _IS_NEW for known in of_unit):
             return ""
-        others = first_five(f"{known.unit.short_name}（{known.label}）" for known in namesakes)
+        others = first_five(f"{unit_label(known.unit)}（{known.label}）" for known in namesakes)
         return (
             f"有同名的项目：{others}。这一行按另一个项目导入。"
             "只是换了责任单位或时间的，请从表里删去这一行，在原来的项目里改。"

@@ -13,6 +13,7 @@ from xiqiao.meetings.attendance.models import Attendance
 from xiqiao.meetings.models import Meeting, Task
 from xiqiao.members.models import PRESENT, Member, PostKind
 from xiqiao.members.posts.holders import in_office
+from xiqiao.organisation.queries import unit_label
 
 _ADVICE = "在姓名后加括号，写上那一位的出生年月或单位"
 
@@ -44,7 +45,7 @@ def records_with_namesake(records: Sequence[Meeting], member_id: int) -> list[Me
 
 
 def member_text(member: Member) -> str:
-    return f"{member.branch.short_name}的{member.display_name}" if member.branch else member.display_name
+    return f"{unit_label(member.branch)}的{member.display_name}" if member.branch else member.display_name
 
 
 def _is_spelt_out(member: Member, typed_names: str) -> bool:

@@ -9,6 +9,7 @@ from xiqiao.core.forms import Form, form_view
 from xiqiao.core.lookups import find_or_404
 from xiqiao.meetings.queries import kept_meeting
 from xiqiao.meetings.records.corrections import move_to_unit, units_to_move_to
+from xiqiao.organisation.queries import unit_label
 from xiqiao.organisation.unit_choice import unit_choices
 
 
@@ -30,12 +31,12 @@ def change_unit(meeting_id: int) -> Response:
         form,
         lambda: move_to_unit(meeting, find_or_404(units, form.unit_id.data), by=current_user, at=now()),
         done=lambda changes: (
-            f"已改为{meeting.unit.short_name}的记录。" + "".join(f"名册{change}。" for change in changes)
+            f"已改为{unit_label(meeting.unit)}的记录。" + "".join(f"名册{change}。" for change in changes)
         ),
         back=(url_for("meeting.show", meeting_id=meeting_id), meeting.sitting.title),
         then=url_for("minutes.edit", meeting_id=meeting_id),
         heading="更换单位",
-        intro=f"现在记在{meeting.unit.short_name}名下。内容和任务都保留，名册换成那个单位当天的，两边都有的人保留到会情况。",
+        intro=f"现在记在{unit_label(meeting.unit)}名下。内容和任务都保留，名册换成那个单位当天的，两边都有的人保留到会情况。",
         submit="更换单位",
         nothing=() if units else ("没有别的单位由您记录。",),
     )

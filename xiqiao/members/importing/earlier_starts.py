@@ -14,6 +14,7 @@ from xiqiao.members.importing.people import parse_date
 from xiqiao.members.models import Member
 from xiqiao.members.register.first_members import first_members
 from xiqiao.organisation.models import Unit
+from xiqiao.organisation.queries import unit_label
 
 _CONSEQUENCES = (
     "这期间才转来的人，也会列进转来以前的会议名单，看得到那些记录，包括批评意见；这期间转出、去世的人，名单里没有。"
@@ -46,5 +47,5 @@ def earlier_start_sentences(outcomes: Sequence[RowOutcome]) -> list[str]:
     )
     for (branch_id, since), people in sorted(unmoved.items()):
         branch = db.session.get_one(Unit, branch_id)
-        sentences.append(f"{branch.short_name}的{'、'.join(people)}没有提前，仍从{day(since)}起。")
+        sentences.append(f"{unit_label(branch)}的{'、'.join(people)}没有提前，仍从{day(since)}起。")
     return [*sentences, _CONSEQUENCES]
