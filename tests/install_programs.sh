@@ -2,7 +2,7 @@
 # The programs that the tests need beside Python's packages.
 #
 #   install_programs.sh             install what is missing, on Debian or Ubuntu; fail if something is still missing
-#   install_programs.sh --if-root   the same where it needs no password; never fail (`make test`)
+#   install_programs.sh --if-root   the same where it needs no password; never fail (`make test-all`)
 #   install_programs.sh --summary   install nothing, and say which tests cannot run
 set -uo pipefail
 

@@ -1,7 +1,4 @@
-"""`make test`: every test, in as many workers as fit. It ends by naming the tests whose programs this machine lacks.
-
-It hands on any options of pytest: `make soak` is the same with `--soak --postgresql`.
-"""
+"""Run pytest in as many workers as fit. The make targets choose their tests through its options."""
 
 from __future__ import annotations
 
@@ -10,7 +7,6 @@ import subprocess
 import sys
 
 from tests.support.machine import worker_count
-from xiqiao.config import ROOT
 
 #: Each begins with another part of the tests (see `pytest_collection_modifyitems`), and helps the others in the end.
 PROCESSES = str(worker_count())
@@ -26,9 +22,7 @@ def run_pytest() -> int:
 def main() -> int:
     # An exception makes `subprocess.run` kill pytest, whose end clears PostgreSQL and the files (`engines.py`).
     signal.signal(signal.SIGTERM, lambda number, _frame: sys.exit(128 + number))
-    code = run_pytest()
-    subprocess.run(["bash", ROOT / "tests/install_programs.sh", "--summary"], check=False)
-    return code
+    return run_pytest()
 
 
 if __name__ == "__main__":

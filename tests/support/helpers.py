@@ -10,7 +10,7 @@ from pathlib import Path
 #: Modules that the program loads when it starts: `conftest.py` imports this file after the program and before any test.
 READ_AT_START = frozenset(sys.modules)
 
-LONG = ("tests/journeys/", "tests/readers/", "tests/soak/", "tests/launch/test_launch.py")
+LONG = ("tests/journeys/", "tests/readers/", "tests/soak/", "tests/launch/test_launch.py", "tests/operations/releases/")
 #: Names whose use shows that the tests of a file start other processes.
 STARTS_PROCESSES = re.compile(r"\b(subprocess|forked|killed_while|office_suite|programs_started)\b")
 #: Thresholds of the garbage collector. With Python's defaults, collecting takes a twentieth of a run. The last two

@@ -6,6 +6,7 @@ import re
 import subprocess
 import sys
 
+import pytest
 from openpyxl import load_workbook
 
 from tests.appraisal.results.helpers import (
@@ -136,6 +137,7 @@ class TestTheLedger:
 
 
 class TestTheWorkbook:
+    @pytest.mark.long
     def test_workbook_formulas_match_the_results_when_sheets_or_indicators_are_missing(self, context):
         round_, stations = scoring()
         first, second, third = stations

@@ -1,10 +1,13 @@
 """The 反馈单 as an office program lays it out."""
 
+import pytest
+
 from tests.appraisal.office_figures.helpers import PARTS, begin, paste
 from tests.appraisal.short import hand_in
 from tests.support.office_suite import converted, sheets_of
 
 
+@pytest.mark.long
 def test_feedback_sheet_with_fifteen_reasons_fits_on_one_page(lin, in_db):
     title = "议事、学习、便民三类场所齐全，标识统一，正常开放"
     lines = [["实地", f"{title}{number}", "视情况给分", 10] for number in range(15)]

@@ -42,6 +42,7 @@ def test_vobject_and_ics_libraries_read_the_alarm_in_the_feed():
 
 
 @pytest.mark.skipif(not shutil.which("calcurse") and os.environ.get("CI") != "true", reason="!!! calcurse 没有安装")
+@pytest.mark.long
 def test_calcurse_running_in_utc_reads_the_correct_event_times_from_the_feed(tmp_path):
     def calcurse(*arguments):
         command = ["calcurse", "-q", "-D", tmp_path, "-C", tmp_path, *arguments]

@@ -15,6 +15,8 @@ from xiqiao.meetings.papers.summary import summary_paper
 from xiqiao.meetings.papers.votes import SHORT_BALLOT, ballot_papers, report_paper, typed_ballot
 from xiqiao.meetings.yearbook.filed_lists import ARCHIVE_LIST, filed_paper
 
+pytestmark = pytest.mark.long
+
 RECORD = varied("member_review")
 PEOPLE = [line["name"] for line in RECORD.content["roll"]]
 #: A whole record for each layout.

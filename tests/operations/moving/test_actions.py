@@ -128,6 +128,7 @@ def test_move_database_to_postgresql_and_back_keeps_all_data(town, url):
     assert filled == ["sqlite_stat1"], "samples in sqlite_stat4 slow every page down"
 
 
+@pytest.mark.long
 def test_restore_survives_an_extension_default_privileges_and_a_grant_to_a_missing_role(town, url):
     move(url)
     name = make_url(url).database
@@ -148,6 +149,7 @@ def test_restore_survives_an_extension_default_privileges_and_a_grant_to_a_missi
         assert contents(app) == before
 
 
+@pytest.mark.long
 def test_superuser_restores_a_backup_with_a_view_on_an_untrusted_extension(town, url):
     move(url)
     name = make_url(url).database

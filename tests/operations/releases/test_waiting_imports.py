@@ -20,10 +20,10 @@ from xiqiao.imports.models import Batch, BatchState
 UNCLEAR = "/imports/batches/2"
 
 
-@pytest.fixture(params=["fcb5072", "b6ae866", "d2018a6b"])
-def app(request, engine, monkeypatch):
+@pytest.fixture
+def app(release, engine, monkeypatch):
     shift_clock(monkeypatch)
-    with engines.served(upgraded(request.param, engine)) as app:
+    with engines.served(upgraded(release, engine)) as app:
         yield app
 
 
@@ -35,6 +35,10 @@ def press(office, path, action, **values):
         read(office.app, path)
 
 
+@pytest.mark.parametrize(
+    ("release", "engine"),
+    [("fcb5072", "sqlite"), ("fcb5072", "postgresql"), ("b6ae866", "sqlite"), ("d2018a6b", "sqlite")],
+)
 def test_imports_left_pending_by_an_old_release_can_be_opened_and_confirmed(visitor, in_db):
     with in_db:
         batches = db.session.scalars(select(Batch).order_by(Batch.id)).all()

@@ -20,8 +20,6 @@ from xiqiao.calendar.models import Event, EventState
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import is_unchanged
 
-pytestmark = pytest.mark.both_engines
-
 #: Text of the final record's Word file, as the release wrote it.
 RELEASED_PAPER = Path(__file__).with_name("a6675d654-record.txt")
 

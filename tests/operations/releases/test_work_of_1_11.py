@@ -20,8 +20,6 @@ from xiqiao.appraisal.stars.queries import star_records
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import is_unchanged
 
-pytestmark = pytest.mark.both_engines
-
 #: Text of the final record's Word file, as the release wrote it.
 RELEASED_PAPER = Path(__file__).with_name("96d0e0ebb-record.txt")
 

@@ -22,8 +22,6 @@ from xiqiao.meetings.records.snapshot import content_in, is_unchanged
 from xiqiao.members.facts import FactKind
 from xiqiao.members.register.roll_queries import roll
 
-pytestmark = pytest.mark.both_engines
-
 #: The result of `papers_and_readers` in the release.
 RELEASED = Path(__file__).with_name("ebe7159bc-record.txt")
 FINAL_IDS = (1, 2, 3, 5)

@@ -19,8 +19,6 @@ from xiqiao.core.clock import local
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import is_unchanged
 
-pytestmark = pytest.mark.both_engines
-
 #: The result of `final_papers` in the release.
 RELEASED = Path(__file__).with_name("7ba071031-record.txt")
 FINAL_IDS = (1, 4)

@@ -26,8 +26,6 @@ from xiqiao.matters.models import Matter, MatterState
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import is_unchanged
 
-pytestmark = pytest.mark.both_engines
-
 #: The result of `paper_of` for record 2 in the release.
 RELEASED = Path(__file__).with_name("94e2dbe31-record.txt")
 

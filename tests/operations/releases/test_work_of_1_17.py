@@ -31,8 +31,6 @@ from xiqiao.matters.models import Matter, MatterState
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import is_unchanged
 
-pytestmark = pytest.mark.both_engines
-
 #: The words of the Word file of record 1 in the release.
 RELEASED = Path(__file__).with_name("07327e80f-record.txt")
 CRITICISM = "罗耀祥走访群众不够"

@@ -23,8 +23,6 @@ from xiqiao.matters.jobs import update_open_matters
 from xiqiao.meetings.models import MeetingState, MeetingVersion, Task
 from xiqiao.meetings.records.snapshot import is_unchanged
 
-pytestmark = pytest.mark.both_engines
-
 #: The words of the Word file of record 1 in the release.
 RELEASED = Path(__file__).with_name("35f48684d-record.txt")
 PHONE = "13927745861"

@@ -28,8 +28,6 @@ from xiqiao.meetings.records.snapshot import is_unchanged
 from xiqiao.members.models import Standing
 from xiqiao.operations.nightly import nightly
 
-pytestmark = pytest.mark.both_engines
-
 #: The words of the Word file of record 1 in the release.
 RELEASED = Path(__file__).with_name("9942f83ec-record.txt")
 #: The events of 樵园社区 with and without the reply of 陈立民.

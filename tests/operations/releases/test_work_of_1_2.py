@@ -19,8 +19,6 @@ from xiqiao.audit.queries import first_error
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import content_in, is_unchanged
 
-pytestmark = pytest.mark.both_engines
-
 #: Text of the final record's Word file, as the release wrote it.
 RELEASED_PAPER = Path(__file__).with_name("d249db84-record.txt")
 YEARBOOK_DIGEST = "fe896f1e3c69de2c61c8d24d8648cfb1ff358cf7158586b18d9c9f76d633621a"

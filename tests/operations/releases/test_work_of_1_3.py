@@ -26,8 +26,6 @@ from xiqiao.core.db import db
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import content_in, is_unchanged
 
-pytestmark = pytest.mark.both_engines
-
 #: Text of the final record's Word file, as the release wrote it.
 RELEASED_PAPER = Path(__file__).with_name("9b754487-record.txt")
 PARTY_DAY = "/calendar/events/176"

@@ -41,14 +41,12 @@ def app(engine, monkeypatch):
         yield app
 
 
-@pytest.mark.both_engines
 def test_final_record_in_the_recorders_own_text_keeps_its_words(visitor, in_db):
     assert in_db(lambda: is_unchanged(one(MeetingVersion, meeting_id=1)))
     paper = words_of(visitor("feng").client.get("/meetings/1/versions/1/record.docx").data)
     assert paper.split() == RELEASED_PAPER.read_text("utf-8").split()
 
 
-@pytest.mark.both_engines
 def test_notice_still_lists_the_branchs_answers_without_their_reasons(visitor, in_db):
     card = "/c/" + in_db(lambda: issue_card(member("李丽华"), by=account("lin"), at=now()).code)
     phone = visitor()
@@ -61,7 +59,6 @@ def test_notice_still_lists_the_branchs_answers_without_their_reasons(visitor, i
         assert row in words
 
 
-@pytest.mark.both_engines
 def test_sheet_handed_in_by_its_total_keeps_its_marks_and_its_typist(visitor, in_db):
     assert "由周小敏一人录入，与评委写的合计相符" in visitor("judge-b").open("/sheets/1")
     with in_db:

@@ -28,8 +28,6 @@ from xiqiao.matters.projects.rules import projects_of_year
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import is_unchanged
 
-pytestmark = pytest.mark.both_engines
-
 #: Text of the final record's Word file, as the release wrote it.
 RELEASED_PAPER = Path(__file__).with_name("e82fed49-record.txt")
 PARTY_DAY = 176

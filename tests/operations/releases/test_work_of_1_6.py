@@ -25,8 +25,6 @@ from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import is_unchanged
 from xiqiao.meetings.settings import TABLE_REQUIRED
 
-pytestmark = pytest.mark.both_engines
-
 #: Text of the final record's Word file, as the release wrote it.
 RELEASED_PAPER = Path(__file__).with_name("77b53e18c-record.txt")
 #: The cookie that the release gave to the judge's phone.

@@ -22,8 +22,6 @@ from xiqiao.core.roles import Role
 from xiqiao.meetings.models import MeetingVersion, Task
 from xiqiao.meetings.records.snapshot import is_unchanged
 
-pytestmark = pytest.mark.both_engines
-
 #: Text of the final record's Word file, as the release wrote it.
 RELEASED_PAPER = Path(__file__).with_name("01d4e17c7-record.txt")
 

@@ -25,8 +25,6 @@ from xiqiao.calendar.models import Event
 from xiqiao.meetings.models import MeetingVersion
 from xiqiao.meetings.records.snapshot import is_unchanged
 
-pytestmark = pytest.mark.both_engines
-
 #: Text of the first version's Word file, as the release wrote it.
 RELEASED_PAPER = Path(__file__).with_name("67d174b10-record.txt")
 

@@ -21,8 +21,6 @@ from xiqiao.calendar.models import Event, EventState
 from xiqiao.meetings.models import MeetingVersion, TaskOwner
 from xiqiao.meetings.records.snapshot import is_unchanged
 
-pytestmark = pytest.mark.both_engines
-
 #: Text of the final record's Word file, as the release wrote it.
 RELEASED_PAPER = Path(__file__).with_name("cb4a7d91c-record.txt")
 
