@@ -27,6 +27,7 @@ def test_station_displaced_from_the_quota_is_notified_of_its_amended_star(in_db,
         assert "98.50 分 注意 结果有变动，星级等更正公告" in own_page.words, "the score does not go back"
         assert "现在得分 98.50，星级待定。" in own_page
         assert not any(words in own_page for words in (MINUTE, "会上的理由")), "the new decision is not public yet"
+        assert "五星" not in own_page.words.partition("计分说明")[2], "nor is the computed star"
         assert "星级有更正" not in jie.open("/"), "nothing is published yet"
 
     assert_waiting()
