@@ -169,7 +169,6 @@ ALL = (
     Row("appraisal, results 120 × 7 × 22", "lin", "/rounds/{great}/results", is_daily=False),
     Row("appraisal, a star explained", "lin", "/stations/{derived}/star", is_daily=False),
     Row("appraisal, sheets that were handed in", "lin", "/rounds/{scored}/progress", is_daily=False),
-    Row("appraisal, a judge's stations", "judge-11", "/sheets", is_daily=False),
     Row("appraisal, a sheet of 22", "judge-11", "/sheets/{marked}", is_daily=False),
     Row("appraisal, POST a mark", "judge-11", "/sheets/{marked}/marks/{indicator}", is_daily=False, post=a_mark),
     Row(

@@ -167,7 +167,7 @@ class Keyring:
     def _add_judges_slip(self, name: str, path: str) -> Visitor:
         phone = self._browser(self.public)
         phone.fill_in(path)
-        self._add_page(f"{name}.session", phone, "/sheets")
+        self._add_page(f"{name}.session", phone, "/sheets/day")
         self._add_page(f"{name}.rescan", phone, path)
         return phone
 

@@ -53,7 +53,7 @@ def test_member_reply_and_offline_scoring_work_behind_a_gateway(phone, prefix):
     phone.open(judge_url).press("开始评分")
     phone.sees("2 站的评分表已下载")
     phone.page.go_back()
-    phone.arrives("我的评分表")  # and not the slip
+    phone.page.wait_for_url("**/sheets/day")  # and not the slip
     phone.page.go_forward()
     phone.sees("2 站的评分表已下载")
     phone.step("stations")
@@ -71,6 +71,6 @@ def test_member_reply_and_offline_scoring_work_behind_a_gateway(phone, prefix):
     phone.step("handed-in")
     assert (len(marks_of(server.app)), len(server.ask(select(Photograph.id)))) == (4, 1)
     phone.follow("查看评分")
-    phone.sees("对照我的评分")
+    phone.sees("改好以后要再提交")
     phone.step("sheet")
     assert {(cookie["secure"], cookie["path"]) for cookie in phone.context.cookies()} == {(True, prefix or "/")}

@@ -185,7 +185,7 @@ class TestHandingIn:
         gu.page.get_by_text("立即上传", exact=True).dispatch_event("click")  # hidden by now if it went by itself
         expect(gu.page.get_by_role("button", name="确认提交")).to_be_enabled()
         gu.press("确认提交")
-        gu.sees("提交当天可以自己撤回")
+        gu.sees("改好以后要再提交")
         calm(gu)
         gu.step("locked")
         assert marks_of(house.app)["无障碍与适老"] == "C"

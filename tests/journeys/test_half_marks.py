@@ -94,13 +94,14 @@ def test_leaving_the_page_at_once_keeps_the_last_mark(gu, house):
     """Reloading and going back leave no time for callbacks."""
     entry(gu, "站点标识").fill("1")
     line(gu, "已保存")
-    for typed, leave in (("2", gu.page.reload), ("1.5", lambda: (gu.page.goto("/sheets"), gu.page.go_back()))):
+    for typed, leave in (("2", gu.page.reload), ("1.5", lambda: (gu.page.goto("/sheets/day"), gu.page.go_back()))):
         entry(gu, "站点标识").fill(typed)
         leave()
         expect(entry(gu, "站点标识")).to_have_value(typed)
         line(gu, "已保存")
         assert marks_of(house.app) == {"站点标识": typed}
-    gu.open("/sheets").open("/sheets/1")
+    gu.open("/sheets/day").open("/sheets/1")
     card(gu, "无障碍与适老").locator("label", has_text="B").evaluate("label => { label.click(); history.back(); }")
-    gu.sees("评分中 2/22")
+    expect(gu.page.locator("#station-1 progress")).to_have_attribute("value", "2")
+    line(gu, "已保存")
     assert marks_of(house.app) == {"站点标识": "1.5", "无障碍与适老": "B"}

@@ -69,7 +69,7 @@ class TestWithoutANetwork:
         line(gu, "已保存")
         expect(card(gu, "无障碍与适老").locator("input:checked")).to_have_count(0)
         assert (marks_of(house.app, "gu"), marks_of(house.app, "mai")) == ({}, {})
-        gu.enter("gu").open("/sheets")
+        gu.enter("gu").open("/sheets/day")
         line(gu, "已保存")
         assert marks_of(house.app, "gu") == {"无障碍与适老": "B"}
 

@@ -68,6 +68,26 @@ def test_change_in_a_second_tab_cancels_the_submission_of_that_station_only(walk
     assert submitted_ids(house) == [2]
 
 
+def test_sheet_is_submitted_although_the_browser_wrongly_calls_itself_offline(walker, house):
+    judge = open_day(walker, house)
+    judge.page.evaluate("Object.defineProperty(navigator, 'onLine', { get: () => false })")
+    rate(judge.page)
+    hands_in(judge)
+    assert submitted_ids(house) == [1]
+    expect(judge.page.locator("body.cut-off")).to_have_count(0)
+
+
+def test_survey_is_complete_once_its_counts_add_up(walker, house):
+    judge = open_day(walker, house, LIMITED)
+    satisfied = card(judge, "满意度").locator("[data-entry]").first
+    for count, done in (("8", "0"), ("10", "1")):
+        satisfied.fill(count)
+        satisfied.blur()
+        expect(judge.page.locator("[data-done]:visible")).to_have_text(done)
+    line(judge, "已保存")
+    assert marks_of(house.app) == {"满意度": "10,0,0"}
+
+
 def test_correction_of_a_refused_mark_waits_for_another_submission(walker, house):
     judge = open_day(walker, house)
     judge.forgiven += ("422",)

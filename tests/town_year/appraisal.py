@@ -47,7 +47,7 @@ def score(town, slips):
             assert "日常考核" not in judge.text
             judge.fill("得分 ：阵地建设", str(rooms))
             judge.fill("得分 ：服务群众", str(service))
-            judge.click("提交", "确认提交", "我的评分表")
+            judge.click("提交", "确认提交", "今天的评分")
 
 
 def enter_office_figures(town):

@@ -22,7 +22,7 @@ from tests.appraisal.rounds.helpers import (
 )
 from tests.support.cast import person
 from tests.support.days import soon
-from xiqiao.appraisal.judging.day_lines import day_lines
+from xiqiao.appraisal.judging.day_lines import judges_day
 from xiqiao.appraisal.judging.day_views import CACHE_HEADER, CACHE_SECONDS
 from xiqiao.appraisal.models import StationState
 from xiqiao.appraisal.rounds.stages import Stage
@@ -70,12 +70,8 @@ def test_invalid_mark_gets_a_json_error_and_does_not_create_a_score_sheet(visito
     assert in_db(lambda: db.session.get(ScoreSheet, 1)) is None
 
 
-def test_comparison_page_omits_the_mark_of_an_inapplicable_indicator(visitor, in_db):
-    with in_db:
-        round_, (station,) = at_hand(1, [1])
-        filled(round_, station, A, FULL)
-        declare_inapplicable(station, indicator(round_, "2"), "租用场地", **office())
-    assert "20 25 20 65" in visitor(A).open("/sheets/rounds/1/comparison").words
+def test_former_list_leads_to_the_page_of_the_day(visitor):
+    assert visitor(A).client.get("/sheets").location == "/sheets/day"
 
 
 def test_submission_must_have_seen_every_mark_except_those_of_inapplicable_indicators(visitor, in_db):
@@ -115,7 +111,7 @@ def test_day_page_of_a_judge_lists_stations_in_the_order_of_the_visits(context):
     day_planned(round_, [first])
     day_planned(round_, [third], soon(1))
     days_of(round_)[0].event.day = today()
-    lines = [(each.sheet_line.station.id, each.round_title) for each in day_lines(person(A).id)]
+    lines = [(each.sheet_line.station.id, each.round_title) for each in judges_day(person(A).id).lines]
     assert lines == [(3, ""), (2, ""), (4, "另一轮"), (1, "2026年星级评定")]
 
 
@@ -126,7 +122,7 @@ def test_day_page_reads_no_sheets_of_a_finished_round(context, monkeypatch):
     monkeypatch.setattr(
         "xiqiao.appraisal.judging.day_lines.sheet_lines", lambda judge: read_rounds.append(judge.round.title) or []
     )
-    day_lines(person(A).id)
+    judges_day(person(A).id)
     assert read_rounds == ["2026年星级评定"]
 
 
@@ -176,7 +172,6 @@ class TestHandingIn:
         assert f"✓ 已提交 {said}" in page
         assert re.findall(r'id="station-(\d)"', page.html) == ["2", "3", "1"], "handed-in sheets come last"
         assert {"mends": True, "done": 4, "submitted": said}.items() <= told(page, 1).items()
-        assert "东一服务站 40 25 20 85" in judge.open("/sheets/rounds/1/comparison").words
         with in_db:
             db.session.get(ScoreSheet, 1).submitted_at -= timedelta(days=1)
         assert not told(judge.open("/sheets/day"), 1)["mends"]
@@ -216,8 +211,10 @@ class TestHandingIn:
         in_db(lambda: setattr(loaded(1), "stage", Stage.SCORING))
         assert cancel()
 
-    def test_judge_can_withdraw_a_submitted_sheet_on_the_same_day(self, judge):
+    def test_judge_can_withdraw_a_submitted_sheet_days_later(self, judge, in_db):
         send_sheet(judge)
+        in_db(lambda: db.session.execute(update(ScoreSheet).values(submitted_at=now() - timedelta(days=3))))
+        assert told(judge.open("/sheets/day"), 1)["mends"]
         path = "/sheets/day/1/withdrawal"
         judge.post(path, token="0", status=422)
         assert judge.post(path, token=token(judge)).status == 200

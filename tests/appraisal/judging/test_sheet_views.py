@@ -9,6 +9,7 @@ from tests.appraisal.results.helpers import downloaded
 from tests.appraisal.rounds.helpers import loaded, office
 from xiqiao.appraisal.panel.actions import dismiss_judge
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.sheets.queries import last_marks
 
 pytestmark = pytest.mark.usefixtures("scoring_with_figures")
 
@@ -35,17 +36,31 @@ class TestTheList:
     def test_sheet_list_shows_only_own_stations_with_their_progress(self, sheet_page):
         judge, path, page = sheet_page
         judge.submit(page, path, **fields({"3": "25"}), status=303)
-        listed = judge.open("/sheets")
-        assert "评分中 1/4" in listed
-        assert listed.html.count("未开始") == 2
+        listed = judge.open("/sheets/day")
+        assert re.findall(r'<progress value="(\d)" max="4"', listed.html) == ["1", "0", "0"]
+        assert all(label in listed for label in ("申报回避", "打印纸质评分表", "导入从手机导出的评分文件"))
+        assert "评过的：" not in listed
 
     def test_sheet_list_is_empty_for_a_user_who_is_not_a_judge(self, visitor):
-        page = visitor("feng").open("/sheets")
-        assert "现在没有要您评分的站点" in page
+        page = visitor("feng").open("/sheets/day")
+        assert "今天没有要评的站点" in page
         assert "东一服务站" not in page
 
 
 class TestTheSheet:
+    def test_form_drops_an_untouched_reason_with_its_deduction(self, sheet_page, in_db):
+        judge, path, _ = sheet_page
+
+        def reason_after(**typed):
+            judge.fill_in(path, **{f"m3-{name}": text for name, text in typed.items()})
+            return in_db(lambda: last_marks(1)[3].reason)
+
+        assert reason_after(entry="20", reason="缺台账") == "缺台账"
+        assert reason_after(entry="25") == "缺台账"
+        assert reason_after(entry="30") == ""
+        assert reason_after(reason="台账齐全") == "台账齐全"
+        assert reason_after(entry="") == ""
+
     def test_sheet_shows_shared_marks_without_input_fields(self, visitor):
         judge = visitor(A)
         path = "/sheets/2"
@@ -104,8 +119,8 @@ class TestTheSheet:
             else:
                 round_.stage = Stage.STOPPED
         assert why in judge.open(path)
-        assert "其他轮次 2026年星级评定" in judge.open("/sheets").words
-        assert "试评：" not in judge.open("/sheets")
+        assert "评过的：2026年星级评定 东一服务站" in judge.open("/sheets/day").words
+        assert "试评：" not in judge.open("/sheets/day")
         assert "今天没有要评" in judge.open("/sheets/day")
         assert judge.client.get("/sheets/day/marks").json["marks"] == []
 
@@ -180,13 +195,13 @@ class TestHandingIn:
         assert "不是从您现在的这张评分表" in judge.fill_in(response.location, token="0", status=422)
         judge.fill_in(response.location)
         locked = judge.open(path)
-        assert "当天之内可以自己撤回" in locked
+        assert "评分结束以前可以自己修改" in locked
         assert "3 党员作用 30 30 30 资料齐全" in downloaded(judge, f"{path}/document")
-        assert "不能再改" not in locked, "until tomorrow it can be withdrawn"
+        assert "不能再改" not in locked, "until scoring closes it can be withdrawn"
         assert "修改评分" in locked
         assert re.search(r"我的评分 [\d.]+ 分 还剩 2 个站点 下一站：东二", locked.words)
         assert 'input type="radio"' not in locked.html
-        assert "已提交" in judge.open("/sheets")
+        assert "已提交" in judge.open("/sheets/day")
         old = page.form(path)["fields"]["token"]
         assert judge.post(path, token=old, **fields({"3": "1"})).status in (409, 422)
         judge.post(f"{path}/withdrawal", token="0", status=409)

@@ -154,7 +154,7 @@ def test_closed_seat_refuses_with_its_reason_and_stores_nothing(phone, lin, in_d
     content = json.dumps({"format": FORMAT, "account": in_db(lambda: guest().account.public_id), "marks": [mark]})
     assert reason in phone.fill_in("/sheets/import", status=200, file=(io.BytesIO(content.encode()), "评分.json"))
     assert in_db(lambda: db.session.scalar(select(func.count()).select_from(ScoreSheet))) == 0
-    for page in (FIRST, "/sheets/rounds/1/comparison", "/rounds/1/panel/own"):
+    for page in (FIRST, "/rounds/1/panel/own"):
         phone.open(page, status=404)
     phone.open(SECOND)
     lin.fill_in("/rounds/2/stop", reason="改期")
@@ -227,7 +227,7 @@ def test_returned_sheet_reopens_its_round_until_it_is_submitted(phone, lin, in_d
     assert phone.fill_in(in_db(slip_path)).location == DAY, "the slip outlives the round for which it was issued"
     in_db(lambda: reopen_sheet(effective_sheet(loaded_station(1), guest()), "异议成立", **office()))
     assert "异议成立" in phone.open(DAY)
-    assert phone.fill_in(f"{FIRST}/submission").location == "/sheets"
+    assert phone.fill_in(f"{FIRST}/submission").location == DAY
     phone.open(FIRST, status=404)
 
 

@@ -29,7 +29,7 @@ def samples(in_db):
 class TestTheJudge:
     def test_judges_are_offered_only_complete_practice_samples(self, visitor):
         chair = visitor(A)
-        listed = chair.open("/sheets")
+        listed = chair.open("/sheets/day")
         assert SAMPLES in listed
         assert "其他轮次" not in listed, "nothing is marked there yet"
         for judge, shown in ((chair, ["样例甲", "看法差异"]), (visitor(B), ["样例甲"])):
@@ -67,7 +67,7 @@ class TestTheJudge:
         in_db(lambda: set_stage(Stage.DELIBERATING))
         assert "试评已经结束" in judge.post(TRY, status=409, **MARKS)
         assert "再试一次" not in judge.open(COMPARISON)
-        assert SAMPLES not in judge.open("/sheets")
+        assert SAMPLES not in judge.open("/sheets/day")
 
 
 class TestTheOffice:

@@ -24,8 +24,11 @@ from tests.support.log import log_entries
 from xiqiao.appraisal.panel.actions import dismiss_judge
 from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.results.progress import grid_of, progress_of
+from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.shared_marks.actions import collect_mark
+from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
+from xiqiao.appraisal.sheets.queries import current_marks, effective_sheet
 from xiqiao.appraisal.sheets.seats import why_not_score
 from xiqiao.appraisal.sheets.submissions import reopen_sheet, withdraw_reopening, withdraw_sheet
 
@@ -79,7 +82,7 @@ class TestSendingBack:
         assert "27.5" not in page
         assert "请写明为什么退回" in chair.submit(page, path, reason="", status=422)
         chair.submit(page, path, reason="漏看了公开栏", status=303)
-        assert "评委a：漏看了公开栏" in visitor("judge-b").open("/sheets")
+        assert "评委a退回：漏看了公开栏" in visitor("judge-b").open("/sheets/day")
         own = visitor("judge-b").open("/sheets/1")
         assert "漏看了公开栏" in own
         assert own.form("/sheets/1")["fields"]["m3-entry"] == "27.5"
@@ -110,6 +113,7 @@ class TestASheetThatAJudgeWithdrewAndCannotFinish:
         judge = judge_of(round_, "judge-b")
         sheet = submitted(round_, station, "judge-b")
         again = withdraw_sheet(sheet, **office("judge-b"))
+        enter_mark(again, indicator(round_, "3"), MarkEntry("1", version=1), **office("judge-b"))
         with refused("由本人再提交"):
             withdraw_reopening(again, "评委住院", **office())
         if went == "left":
@@ -119,6 +123,18 @@ class TestASheetThatAJudgeWithdrewAndCannotFinish:
         withdraw_reopening(again, "评委住院", **office())
         assert list(case_of(round_).stations[0].sheets) == [judge.letter]
         assert sheet.is_effective
+
+    def test_withdrawn_sheet_blocks_closing_and_is_restored_at_once_if_nothing_differs(self, context):
+        round_, (station,) = scoring("东一")
+        all_submitted(round_, [station])
+        sheet = effective_sheet(station, judge_of(round_, "judge-b"))
+        again = withdraw_sheet(sheet, **office("judge-b"))
+        assert "1 张评分表未提交：评委b 1。" in "".join(blockers(round_))
+        mark = current_marks(again.id)[indicator(round_, "3").id]
+        for version, entry in ((1, "1"), (2, mark.entry)):
+            enter_mark(again, indicator(round_, "3"), MarkEntry(entry, mark.reason, version), **office("judge-b"))
+        withdraw_reopening(again, "点错了", **office())
+        assert (sheet.is_effective, progress_of(round_).owed) == (True, [])
 
 
 def test_progress_grid_lists_fully_scored_stations_last(context):

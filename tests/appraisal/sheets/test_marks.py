@@ -17,7 +17,7 @@ from tests.appraisal.rounds.helpers import (
     scoring,
     submitted,
 )
-from xiqiao.appraisal.judging.day_lines import day_lines
+from xiqiao.appraisal.judging.day_lines import judges_day
 from xiqiao.appraisal.panel.actions import dismiss_judge
 from xiqiao.appraisal.panel.recusals import note_absence
 from xiqiao.appraisal.rounds.stages import Stage
@@ -27,6 +27,7 @@ from xiqiao.appraisal.sheets.cards import cards_of, points_so_far, scaling_facto
 from xiqiao.appraisal.sheets.entries import save_entries
 from xiqiao.appraisal.sheets.inapplicable import declare_inapplicable
 from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet, enter_mark
+from xiqiao.appraisal.sheets.models import MarkOrigin
 from xiqiao.appraisal.sheets.papers import score_sheet_paper
 from xiqiao.appraisal.sheets.queries import current_marks, inapplicable_ids
 from xiqiao.appraisal.sheets.seats import stations_to_score
@@ -90,7 +91,7 @@ class TestAMark:
         *_, table, total, _ = score_sheet_paper(sheet).blocks
         assert [row[3:] for row in table.rows[:2]] == [("—", "未评", ""), ("—", "不适用", "没有台阶")]
         assert total.text == "合计：25.00 分（不适用的项目已折算）"
-        assert [line.cards[1].is_asked for line in day_lines(sheet.judge.account_id)] == [False, True, True]
+        assert [line.cards[1].is_asked for line in judges_day(sheet.judge.account_id).lines] == [False, True, True]
 
     def test_mark_for_an_indicator_of_another_rubric_is_refused(self, station, sheet):
         first, _, _, survey, _ = rubric_made(*LINES, name="另一份", category=Category.PARK).indicators
@@ -119,9 +120,13 @@ def test_sheet_cannot_be_submitted_for_the_first_time_after_scoring_ends(station
 
 
 class TestWithdrawingAndReturning:
-    def test_submission_can_be_withdrawn_only_the_same_day_and_before_closing(self, station, handed_in):
-        with refused("提交当天"):
-            withdraw_sheet(handed_in, **office(A, now() + timedelta(days=1)))
+    def test_submission_can_be_withdrawn_until_closing_but_a_typed_paper_only_on_its_day(self, station, handed_in):
+        tomorrow = now() + timedelta(days=1)
+        assert why_not_withdraw(handed_in, tomorrow) is None
+        handed_in.origin = MarkOrigin.PAPER
+        assert why_not_withdraw(handed_in, now()) is None
+        with refused("录入当天"):
+            withdraw_sheet(handed_in, **office(A, tomorrow))
         station.round.stage = Stage.DELIBERATING
         with refused("现在不能打分"):
             withdraw_sheet(handed_in, **office(A))

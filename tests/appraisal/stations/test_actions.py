@@ -177,7 +177,7 @@ def test_station_withdrawn_during_scoring_is_ignored_until_it_is_reinstated(lin,
     judge = visitor("judge-b")
     lin.fill_in(STATION, MOVE, act="leave", status=422)
     lin.fill_in(STATION, MOVE, act="leave", opinion="站点关停")
-    assert "东一服务站" not in judge.open("/sheets")
+    assert "东一服务站" not in judge.open("/sheets/day")
     assert "没有参评" in judge.open("/sheets/1")
     judge.open(STATION, status=404)
     assert in_db(lambda: blockers(loaded(1))) == []

@@ -1,11 +1,11 @@
-"""Import of a file with marks that a device could not send, and the URL of the former service worker."""
+"""Import of a file with marks that a device could not send."""
 
-from flask import Blueprint, Response, current_app, make_response, request
+from flask import Blueprint, Response
 from flask_login import current_user
 from flask_wtf.file import FileField, FileRequired
 
 from xiqiao.appraisal.judging.marks_file import import_marks
-from xiqiao.core.authority import public, require
+from xiqiao.core.authority import require
 from xiqiao.core.clock import now
 from xiqiao.core.forms import Form
 from xiqiao.core.pages import render_page
@@ -26,13 +26,3 @@ def upload() -> Response:
     is_imported = form.validate_and_run(lambda: import_marks(form.file.data.read(), by=current_user, at=now()))
     reports = form.action_result if is_imported else []
     return render_page("appraisal/judging/import_marks.html", form.status, form=form, reports=reports)
-
-
-@bp.get("/worker.js")
-@public
-def worker() -> Response:
-    """Send a service worker that removes the one of earlier releases. Phones also ask here if the server responds."""
-    response = make_response(current_app.extensions["assets"]["worker.js"])
-    response.mimetype = "text/javascript"
-    response.headers["Service-Worker-Allowed"] = f"{request.script_root}/sheets"
-    return response

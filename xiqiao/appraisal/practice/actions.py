@@ -9,7 +9,7 @@ from sqlalchemy.orm import selectinload
 from xiqiao.appraisal.models import Judge
 from xiqiao.appraisal.practice.models import PracticeMark, PracticeSheet, Sample
 from xiqiao.appraisal.practice.samples import refuse_outside_practice
-from xiqiao.appraisal.rubrics.entries import normal_entry
+from xiqiao.appraisal.rubrics.entries import whole_entry
 from xiqiao.appraisal.sheets.entries import check_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry, MarkRefusal
 from xiqiao.core.db import db
@@ -50,7 +50,7 @@ def practice_marks(
     marks = {
         indicator.id: PracticeMark(
             indicator_id=indicator.id,
-            entry=normal_entry(entries[indicator.id].entry, indicator.kind),
+            entry=whole_entry(entries[indicator.id].entry, indicator.kind, indicator.scale),
             points=points[indicator.id],
             reason=entries[indicator.id].reason,
         )

@@ -11,7 +11,7 @@ from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.practice.models import Evidence, Sample
-from xiqiao.appraisal.rubrics.entries import normal_entry
+from xiqiao.appraisal.rubrics.entries import normal_entry, whole_entry
 from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.sheets.marks import points_for
 from xiqiao.appraisal.sheets.queries import is_for_judges, judged_indicators
@@ -119,7 +119,7 @@ def _evidence(indicator: Indicator, texts: SampleTexts) -> Evidence:
     return Evidence(
         indicator=indicator,
         text=texts[f"text_{indicator.id}"],
-        entry=normal_entry(entry, indicator.kind),
+        entry=whole_entry(entry, indicator.kind, indicator.scale),
         points=points_for(indicator, entry, field=f"entry_{indicator.id}") if normal_entry(entry) else None,
         reason=texts[f"reason_{indicator.id}"],
     )
