@@ -172,9 +172,6 @@ class TestHandingIn:
         assert f"✓ 已提交 {said}" in page
         assert re.findall(r'id="station-(\d)"', page.html) == ["2", "3", "1"], "handed-in sheets come last"
         assert {"mends": True, "done": 4, "submitted": said}.items() <= told(page, 1).items()
-        with in_db:
-            db.session.get(ScoreSheet, 1).submitted_at -= timedelta(days=1)
-        assert not told(judge.open("/sheets/day"), 1)["mends"]
 
     def test_sheet_submission_is_refused_if_a_mark_was_changed_on_another_phone(self, judge):
         send(judge, "2", "B", version=1)

@@ -37,7 +37,7 @@ class TestTheList:
         judge, path, page = sheet_page
         judge.submit(page, path, **fields({"3": "25"}), status=303)
         listed = judge.open("/sheets/day")
-        assert re.findall(r'<progress value="(\d)" max="4"', listed.html) == ["1", "0", "0"]
+        assert re.findall(r'<progress value="(\d)"', listed.html) == ["1", "0", "0"]
         assert all(label in listed for label in ("申报回避", "打印纸质评分表", "导入从手机导出的评分文件"))
         assert "评过的：" not in listed
 

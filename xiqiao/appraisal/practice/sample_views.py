@@ -27,10 +27,10 @@ from xiqiao.appraisal.practice.samples import (
     whole_samples,
 )
 from xiqiao.appraisal.queries import round_for
+from xiqiao.appraisal.rubrics.buttons import choices_of
 from xiqiao.appraisal.rubrics.entries import points_of
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind, points_text
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.cards import choices_of
 from xiqiao.core.authority import require, require_user
 from xiqiao.core.clock import now
 from xiqiao.core.fields import choices, text_field
@@ -67,7 +67,7 @@ def sample_form(indicators: Sequence[Indicator], stored_values: SimpleNamespace 
 
 def _entry_field(indicator: Indicator) -> SelectField | StringField:
     """Return the field for the reference mark: a choice if judges get buttons for the indicator, else a text."""
-    buttons = choices_of(indicator)
+    buttons = choices_of(indicator.kind, indicator.scale)
     if buttons:
         options = [("", "未定"), *((choice.entry, choice.label) for choice in buttons)]
         return SelectField("参考评分", choices=choices(options), default="")

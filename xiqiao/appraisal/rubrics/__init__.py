@@ -1,7 +1,7 @@
 """考评表: tables of indicators, from a draft that was read from the office's file to a version that never changes.
 
 1. The package rubric_files reads the file into lines (`draft_lines`), which wait in a draft (`drafts`).
-2. `criteria` parses each line's 评分标准 into a kind and a scale (`indicators`), which choose the judges' buttons.
+2. `criteria` and `grades` parse each line into a kind and a scale (`indicators`), which choose the judges' `buttons`.
 3. In `forms`, the office answers questions, corrects lines and says who scores each (`roles`). `contradictions` warns.
 4. `versions` checks the lines, scales their weights to 100, and stores them (`models`).
 
