@@ -65,11 +65,11 @@ def test_cells_with_several_items_are_proposed_as_criteria_and_the_headings_name
 
 #: Tables as villages have them: how many indicators, how many by each kind that the text tells, and their points.
 LISTS = {
-    "rubric-of-deductions": (16, {"deduct": 14, "manual": 2}, 100),
+    "rubric-of-deductions": (16, {"deduct": 12, "manual": 4}, 100),
     "rubric-with-points-in-its-text": (4, {"deduct": 3, "yesno": 1}, 100),
-    "rubric-with-points-per-part": (3, {"deduct": 3}, 100),
-    "rubric-with-a-veto": (5, {"deduct": 2, "manual": 1, "bonus": 1, "veto": 1}, 105),
-    "rubric-on-two-levels": (3, {"deduct": 2, None: 1}, 100),
+    "rubric-with-points-per-part": (3, {"manual": 3}, 100),
+    "rubric-with-a-veto": (5, {"deduct": 1, "manual": 2, "bonus": 1, "veto": 1}, 105),
+    "rubric-on-two-levels": (3, {"deduct": 1, "manual": 1, None: 1}, 100),
 }
 
 
