@@ -79,15 +79,20 @@ class AttachmentViews:
         return redirect_to(self.endpoint, **url_arguments)
 
     def _store_new(self, received: list[Received], owner: AttachmentOwner) -> list[Received]:
-        """Store and return the uploads whose content the owner lacks or has lost. Raises RuleBroken."""
+        """Store and return the uploads that the owner lacks, has lost, or has under another name. Raises RuleBroken."""
         added = []
+        old_files = {*owner.files}
         for upload in received:
             if upload.inspected is None:
                 raise RuleBroken(upload.error)
-            if digest_of(upload.inspected.content) in {file.digest for file in owner.files}:
+            digest = digest_of(upload.inspected.content)
+            twin = next((file for file in owner.files if file.digest == digest), None)
+            if twin and (twin.name == upload.name or twin not in old_files):
                 if repair_content(upload.inspected):
                     added.append(upload)
                 continue
+            if twin:  # its row may belong to other owners too, so a new one takes its place
+                self._detach(twin, owner)
             if len(owner.files) >= self.most_files:
                 raise RuleBroken(self.refusal_if_full)
             owner.files.append(store_file(upload.inspected, upload.name, by=current_user, at=now()))
@@ -105,10 +110,13 @@ class AttachmentViews:
         owner = self.find_editable(**url_arguments)
         file = file_or_404(owner.files, file_code)
         self.refuse_change(owner)
-        owner.files.remove(file)
-        self._record(f"{self.kind}.file_removed", owner, file.name)
+        self._detach(file, owner)
         flash_message(f"已去掉{self.noun}：{file.name}。")
         return redirect_to(self.endpoint, **url_arguments)
+
+    def _detach(self, file: File, owner: AttachmentOwner) -> None:
+        owner.files.remove(file)
+        self._record(f"{self.kind}.file_removed", owner, file.name)
 
     def _record(self, act: str, owner: AttachmentOwner, name: str) -> None:
         unit_path = getattr(owner, "unit_path", NOTHING)

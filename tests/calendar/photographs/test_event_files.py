@@ -132,7 +132,16 @@ def test_upload_message_says_which_files_are_new_and_which_are_duplicates(visito
     feng = visitor("feng")
     feng.post(f"{EVENT}/files", file=(io.BytesIO(b"%PDF-1"), "通知.pdf"))
     feng.open(EVENT)
-    feng.post(f"{EVENT}/files", file=[(io.BytesIO(b"%PDF-1"), "副本.pdf"), (io.BytesIO(b"%PDF-2"), "机密.pdf")])
+    feng.post(f"{EVENT}/files", file=[(io.BytesIO(b"%PDF-1"), "通知.pdf"), (io.BytesIO(b"%PDF-2"), "机密.pdf")])
     page = feng.open(EVENT)
-    for words in ("已添加附件：机密.pdf。", "原来就有：副本.pdf。", "出现密级字样"):
+    for words in ("已添加附件：机密.pdf。", "原来就有：通知.pdf。", "出现密级字样"):
         assert words in page
+
+
+def test_file_that_is_sent_again_takes_the_new_name_for_this_owner_alone(visitor):
+    feng = visitor("feng")
+    feng.post(f"{EVENT}/files", file=(io.BytesIO(b"%PDF-1"), "值斑表.pdf"))
+    other = published()
+    other.files.extend(loaded(1).files)
+    feng.post(f"{EVENT}/files", file=(io.BytesIO(b"%PDF-1"), "值班表.pdf"))
+    assert [[file.name for file in loaded(key).files] for key in (1, other.id)] == [["值班表.pdf"], ["值斑表.pdf"]]
