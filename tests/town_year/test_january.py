@@ -81,6 +81,20 @@ def test_town_that_begins_in_january_submits_last_years_yearbook(town):
         assert clerk.row(meeting.day).split()[-3:] == [*map(str, meeting.counts), SECRETARY]
 
 
+def test_first_pages_know_a_series_that_no_branch_holds_yet(town):
+    operations.install(town)
+    office = town.signed_in("dangjian")
+    office.click("安排每月的主题党日")
+    office.fill("开始", "14:30")
+    office.click("预览日期", "确认日期并保存")
+    assert "每月的主题写在" in office.text
+    office = town.signed_in("dangjian")
+    assert ("还没有登记支部" in office.text, "下一次还没有安排" in office.text) == (True, False)
+    assert re.search(r"写\d+月的主题", office.text)
+    office.click("更多", "建档进度")
+    assert "写每月的主题" in office.text
+
+
 def test_first_pages_lead_from_an_imported_plan_to_februarys_party_day_on_a_phone(town):
     operations.install(town)
     office = town.signed_in("dangjian")
