@@ -5,7 +5,7 @@ import pytest
 from tests.calendar.helpers import events_of
 from tests.calendar.importing.helpers import FIRST_QUARTER, YEAR, doubts, plan_of_clerk, plan_of_office, with_choices
 from tests.imports.staged import staged_rows
-from tests.support.batches import actions, confirmed
+from tests.support.batches import actions, confirmed, rolled_back
 from tests.support.cast import one
 from xiqiao.calendar.guides.actions import guide_of
 from xiqiao.calendar.importing.phones import numbers_in
@@ -121,10 +121,19 @@ def test_import_adds_subjects_to_a_committee_meeting_only_while_they_are_not_pub
     assert [event.content for event in events_of(series)] == ["", "换届", "评优"]
 
 
-def test_preview_of_a_revised_plan_advises_withdrawing_the_earlier_import(repeat):
-    repeat(**FIRST_QUARTER)
-    assert "原有的内容" not in warnings_of(confirmed(plan_of_clerk(f"{HEAD},内容\n1月,暖冬,走访")))
-    assert "先撤回上一次导入" in warnings_of(plan_of_clerk(f"{HEAD},内容\n1月,读书,领读"))["原有的内容"]
+@pytest.mark.both_engines
+def test_revised_plan_replaces_the_lines_of_its_earlier_import_and_keeps_typed_ones(repeat):
+    series = repeat(**FIRST_QUARTER, content="交党费")
+    confirmed(plan_of_clerk(f"{HEAD},内容\n1月,暖冬,慰问困难党员招文"))
+    events_of(series)[0].content += "\n带水杯"
+    assert actions(plan_of_clerk(f"{HEAD}\n1月,暖冬")) == [Action.SAME], "a list of themes replaces no content"
+    assert "会去掉" not in doubts(plan_of_office(f"{YEAR}年党日计划\n日期,支部,内容\n1月,东一,学党章"))[0]
+    batch = plan_of_clerk(f"{HEAD},内容\n1月,暖冬,清洁河道")
+    assert doubts(batch)[0].startswith("上一次导入添的“慰问困难党员招文”会去掉。")
+    confirmed(batch)
+    assert events_of(series)[0].content == "交党费\n带水杯\n清洁河道"
+    rolled_back(batch)
+    assert events_of(series)[0].content == "交党费\n慰问困难党员招文\n带水杯"
 
 
 @pytest.mark.parametrize("words", ["晚饭后", "8:30集合，9:00出发", "下午放学后"])
