@@ -12,6 +12,7 @@ from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.recurrence import Occurrence, Repeat, RepeatRule, Schedule, last_day_of
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.calendar.events.plan import Plan, write_shared_values
+from xiqiao.calendar.events.record_hooks import required_kind_keys
 from xiqiao.calendar.models import OPEN_STATES, PARTY_DAY, Audience, Event, EventState, Kind, Planned, Theme
 from xiqiao.calendar.settings import MONTHS_AHEAD
 from xiqiao.core.authority import Person
@@ -126,6 +127,17 @@ class Series(Model, Planned, Versioned):
     def gives_party_days(self) -> bool:
         """Return the same as `is_monthly_party_day`."""
         return self.has_kind(PARTY_DAY) and self.repeat in MONTHLY and self.audience is not Audience.INVITED
+
+    def stands_in_for(self, other: "Series", kind: Kind) -> bool:
+        """Return whether this series gives its units meetings of the kind at least as often as the other does."""
+        is_as_often = self.repeat.times_a_year >= other.repeat.times_a_year
+        return self is not other and kind in self.kinds and self.audience is not Audience.INVITED and is_as_often
+
+    @property
+    def required_kinds(self) -> list[Kind]:
+        """Return those of its kinds that a branch must hold. It needs no two series of them."""
+        keys = {PARTY_DAY, *required_kind_keys()} if self.audience is not Audience.INVITED else set()
+        return [kind for kind in self.kinds if kind.key in keys]
 
     @property
     def is_empty(self) -> bool:
