@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from xiqiao.accounts.models import Account
 from xiqiao.calendar.agenda.lines import AgendaLine
-from xiqiao.calendar.models import Audience, Event, EventState
+from xiqiao.calendar.models import Event, EventState
 from xiqiao.calendar.reminders.queries import Notice, last_of_each_event
 from xiqiao.calendar.replies.own_replies import OwnReply, own_replies
 from xiqiao.core.db import db
@@ -22,6 +22,11 @@ class DashboardAnswers:
     replies: Mapping[int, OwnReply] = field(default_factory=dict)
     #: Labels of the events with sign-up at which the member neither has a place nor speaks.
     placeless: Mapping[int, str] = field(default_factory=dict)
+
+    @property
+    def notes(self) -> dict[int, str]:
+        """Return the sentence about a lost seat or reply, or else the label of `placeless`."""
+        return {**self.placeless, **{event_id: own.loss for event_id, own in self.replies.items() if own.loss}}
 
 
 def choose_next_line(agenda: Sequence[AgendaLine], placeless_ids: Container[int]) -> AgendaLine | None:
@@ -50,12 +55,11 @@ def dashboard_answers(
 
 
 def _events_with_answers(agenda: Sequence[AgendaLine], news: Sequence[Notice]) -> list[Event]:
-    """Return the events that may get the panel, and the listed ones with sign-up that take place for the member."""
+    """Return the events that may get the panel, and the other listed ones that take place for the member."""
     changes = last_of_each_event(notice for notice in news if notice.is_pressing)
     listed = [line.event for line in agenda if line.event]
     listed += [notice.event for notice in changes if not notice.is_withdrawal]
-    events = {event for event in listed if event.audience is Audience.OPEN and event.state is not EventState.CANCELLED}
-    return list(events | {line.event for line in agenda if line.event and _is_certain(line)})
+    return list({event for event in listed if event.state is not EventState.CANCELLED})
 
 
 def _own_talk_ids(events: Collection[Event], member_id: int) -> set[int]:

@@ -29,7 +29,7 @@ from xiqiao.rulebook.queries import last_row_id
 
 LINE = "本支部可能看得到您的回复"
 #: A member of each branch who is never a reader here, so that only a list can name them.
-WITNESSES = {"东一": "黄国权", "东二": "苏雪梅", "西一": "邓建业"}
+WITNESSES = {"东一": "温家兴", "东二": "苏雪梅", "西一": "邓建业"}
 #: Later than the party days of the cast.
 FAR = 900
 
@@ -79,7 +79,7 @@ def test_each_remembered_participant_reads_only_the_list_of_her_own_branch(phone
     for case, (phone, *expected) in readers.items():
         assert [branches_on(phone, event) for event in (own, town)] == expected, case
     begun = asking(day=ago(1), **whole_days(3))
-    assert [name in notice(readers["member"][0], begun) for name in ("黄国权", "郭美玲")] == [True, False]
+    assert [name in notice(readers["member"][0], begun) for name in ("温家兴", "郭美玲")] == [True, False]
     switch(False)
     for case, (phone, *_) in readers.items():
         assert branches_on(phone, town) == [], f"rule off: {case}"
@@ -139,7 +139,7 @@ def test_list_stays_without_its_reminder_until_the_event_ends(phone_of):
     for moment in (event.starts_at - timedelta(minutes=1), event.starts_at, event.ends_at):
         with time_machine.travel(moment):
             page = notice(phone, event)
-        seen.append(("黄国权" in page, "复制提醒到微信" in page))
+        seen.append(("温家兴" in page, "复制提醒到微信" in page))
     assert seen == [(True, True), (True, False), (False, False)]
 
 
@@ -152,7 +152,7 @@ def test_reply_from_before_the_rule_is_counted_without_name_and_its_author_is_no
     excuse(event, "罗耀祥")
     switch(True)
     page = notice(phone, event)
-    assert ("参加 0 请假 0 未回复" in page.words, "黄国权" in page, "罗耀祥" in page) == (True, True, False)
+    assert ("参加 0 请假 0 未回复" in page.words, "温家兴" in page, "罗耀祥" in page) == (True, True, False)
     assert (older_count(phone, event), "已回复请假" in notice(author, event)) == (1, True)
 
 

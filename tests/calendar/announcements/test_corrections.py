@@ -91,7 +91,7 @@ def test_removed_address_and_password_reach_no_stranger(visitor):
     edit(event, reason="住址和密码不该公开", place_words="党员家中", online="")
     texts = (event_text(event), str(notice_picture(event, "")), visitor().open(f"/p/{event.uid}").words)
     found = [[word for word in ("党员家中", "三巷5号", "8848", "不该公开") if word in text] for text in texts]
-    assert found == [["党员家中", "三巷5号", "不该公开"], ["党员家中"], ["党员家中"]]
+    assert found == [["党员家中", "不该公开"], ["党员家中"], ["党员家中"]]
 
 
 def test_notice_omits_the_online_link_from_a_sentence_of_an_earlier_release(context):

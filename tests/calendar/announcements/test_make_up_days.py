@@ -15,7 +15,7 @@ def test_notice_card_and_page_name_a_make_up_workday_but_no_other_sunday(context
         texts = [
             event_text(event),
             str(notice_picture(event, "")),
-            card_entry(event, local_facts_of(event), [], None).details,
+            card_entry(event, local_facts_of(event), [], None).when,
             visitor().open(f"/p/{event.uid}").words,
         ]
         assert ["调休上班" in text for text in texts] == [is_named] * 4, day

@@ -236,10 +236,10 @@ def test_damaged_cookie_or_a_code_of_another_purpose_counts_as_a_stranger(visito
         assert names_on(notice(phone, event)) == [], value
 
 
-def test_only_a_remembered_participant_reads_the_former_place(phone, visitor, event):
+def test_only_a_remembered_participant_reads_the_reason_for_a_new_place(phone, visitor, event):
     edit(loaded(event.id), reason="漏水", place_words="祠堂")
     remember(neighbour := visitor(), new_card("谭永福"))
-    assert "东一党群服务站 → 祠堂。原因：漏水" in notice(phone, event)
+    assert "地点已改为祠堂。原因：漏水" in notice(phone, event)
     for page in (notice(neighbour, event), notice(visitor(), event)):
         assert [word for word in ("东一党群服务站", "漏水", "以本页为准") if word in page] == ["以本页为准"]
 

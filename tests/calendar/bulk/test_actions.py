@@ -114,7 +114,7 @@ def test_bulk_actions_that_relocate_cancel_or_restore_events_can_be_undone(conte
     undo(cancellation)
     assert columns_of([event]) == before
     assert told_of(event)[2:] == [
-        f"系统内容变更|{time}，阵地：无 → 西樵镇委党校；地点：祠堂 → 二楼。原因：台风",
+        f"系统内容变更|{time}，地点已改为西樵镇委党校，（旧地点不再显示）。原因：台风",
         "周小敏内容变更|地点改回祠堂。",
         f"系统取消|{time}的活动取消。原因：台风",
         f"系统恢复|活动照常举行：{time}，祠堂。台风",

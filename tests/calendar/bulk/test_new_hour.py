@@ -136,7 +136,9 @@ def test_move_that_release_1_13_has_queued_is_finished_and_undone(visitor, monke
     ).id
     run_jobs()
     assert times(event_ids) == [hours("14:30", "16:00", LATER), hours("9:00", "16:00", LATER)]
-    assert f"改到：{short_day(LATER)}，钟点不变\n地点不变。\n请重新回复" in liang.open(f"/calendar/acts/{act_id}")
+    assert f"改到：{short_day(LATER)}，钟点不变\n地点：东一党群服务站\n请重新回复" in liang.open(
+        f"/calendar/acts/{act_id}"
+    )
     liang.post(f"/calendar/acts/{act_id}/taking-back")
     run_jobs()
     assert times(event_ids) == [hours("14:30", "16:00"), hours("9:00", "16:00")]

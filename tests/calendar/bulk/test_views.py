@@ -5,7 +5,7 @@ import re
 import pytest
 
 from tests.calendar.feeds.helpers import subscribed
-from tests.calendar.helpers import events_of, loaded, published, run_jobs
+from tests.calendar.helpers import edit, events_of, loaded, published, run_jobs
 from tests.calendar.notice_texts import enter_notice
 from tests.calendar.planning.helpers import SOON
 from tests.support.actions import cancel_event
@@ -150,3 +150,13 @@ def test_bulk_action_page_lists_the_events_that_need_further_attention(visitor):
     edited.place_words = "祠堂"
     lin.post(f"{done}/taking-back")
     assert re.search("已撤回，1 项和原来一样。.*未撤回 1 项 东一 .* 部分撤回 1 项 东二 ", lin.open(done).words)
+
+
+def test_text_of_a_move_names_the_present_place(visitor):
+    hall = {"place": hall_of(unit("东一")), "place_words": ""}
+    event, zhou = published("东二", SOON, title="廉洁党课", **hall), visitor("zhou")
+    published("西一", SOON + ONE_DAY, **hall)
+    act_url = zhou.fill_in(f"/calendar/acts/new/move?chosen={event.id}", day=SOON + ONE_DAY).location
+    assert "\n地点：另行通知\n" in zhou.open(act_url)
+    edit(loaded(event.id), place_words="祠堂")
+    assert "\n地点：祠堂\n" in zhou.open(act_url)

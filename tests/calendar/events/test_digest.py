@@ -285,7 +285,7 @@ def test_digest_names_only_the_present_place_after_several_changes(group):
     db.session.expunge_all()  # as in the worker
     text = digest.digest_text(soon(1), now())
     assert re.findall("樵山文化中心|陈伯家|李婶家|村史馆", text) == ["村史馆"]
-    assert "李婶家 → 村史馆" in last_correction(loaded(key), now()).sentence
+    assert "地点已改为村史馆" in last_correction(loaded(key), now()).sentence
 
 
 def test_digest_does_not_name_a_former_listed_place(group):

@@ -55,7 +55,9 @@ def test_reply_summary_of_a_moved_event_separates_valid_from_outdated_replies(me
         excuse(meeting, "罗耀祥")
         last = reply(meeting, "李丽华")
     put_off(meeting, soon(7))
-    assert summary_of(meeting, people) == ReplySummary([first], [], people[1:], {people[1].id: last}, [other])
+    assert summary_of(meeting, people) == ReplySummary(
+        [first], [], [people[1]], {people[1].id: last}, [other], {people[2].id}
+    )
     assert own_reply(meeting, people[0], now()).row is first
     assert own_reply(meeting, people[1], now()).text == "时间改了，请再回复一次。您原来回复的是请假。"
     assert own_reply(meeting, people[1], meeting.starts_at) == OwnReply(False, None, "", "活动已经开始，不能再回复。")

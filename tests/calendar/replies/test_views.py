@@ -98,7 +98,7 @@ def test_recorder_can_reply_on_behalf_of_members_after_the_deadline(visitor):
     assert "已代 3 人回复：请假。" in feng.open(path)
     visitor("wen").fill_in(path, chosen=ticks("何炳坤"), act="attend")
     words = feng.open(path).words
-    assert "1 参加 2 请假 7 未回复" in words
+    assert "1 参加 2 请假 6 未回复 1 外出" in words
     assert "何炳坤 参加（温家兴代回复）" in words
     assert "罗耀祥 请假（年事已高，冯月好代回复）" in words
 

@@ -12,7 +12,8 @@ from sqlalchemy.orm import joinedload
 from xiqiao.calendar.announcements.card_schedule import DAYS_ON_CARD, is_closed
 from xiqiao.calendar.days.texts import event_time_text, month_day
 from xiqiao.calendar.events.announcing import is_first_place, tell_change
-from xiqiao.calendar.events.halls import OPEN_PLACE, own_halls, renew_halls
+from xiqiao.calendar.events.halls import OPEN_PLACE, local_place_text, own_halls, renew_halls
+from xiqiao.calendar.events.locations import Location, location_in
 from xiqiao.calendar.feeds.revisions import is_in_feeds, revise_entries
 from xiqiao.calendar.models import Change, Event, EventState
 from xiqiao.core.authority import Person
@@ -25,13 +26,6 @@ from xiqiao.organisation.queries import ids_inside
 
 #: Id of a series and one of its nominal dates.
 _Occasion = tuple[int | None, date | None]
-
-
-class _Location(NamedTuple):
-    """Place of an event. The id tells stations of the same name apart, and is 0 for a place that is not listed."""
-
-    place_id: int
-    name: str
 
 
 class _Move(NamedTuple):
@@ -82,31 +76,30 @@ def announcing_merger(unit: Unit, successor: Unit, by: Person, *, is_undo: bool)
         if holder_id == receiver.id and not keeps_own_event:
             keys.append((giver.id, occasion))
         olds = [before[key][1] for key in keys if key in before]
-        if all(old == new for old in olds):
+        left = [old for old in olds if old.differs_from(new)]
+        if not left:
             continue
         if not _is_on_cards(event):
             revised_ids.append(event.id)
             continue
-        # Name the former place only if it was that of everybody.
-        is_named = len(set(olds)) == 1 and olds[0].name != new.name
-        text = f"{olds[0].name} → {new.name}" if is_named else new.name
+        # Name the former place only if it is a listed one, and was that of everybody.
+        place = local_place_text(event)
+        is_named = len(set(olds)) == 1 and olds[0].venue_name not in ("", new.venue_name)
+        text = f"{olds[0].venue_name} → {place}" if is_named else place
         # An undo deletes the merger's announcement, so `is_first_place` cannot know of it.
-        has_new_place = is_undo or not all(is_first_place(event, old.name) for old in olds if old != new)
-        moves.append(_Move(event, new.name, f"{text}。原因：{reason}", has_new_place))
+        has_new_place = is_undo or not all(is_first_place(event, old.text) for old in left)
+        moves.append(_Move(event, place, f"{text}。原因：{reason}", has_new_place))
     _announce(moves, revised_ids, by)
 
 
-def _places_by_date(unit_ids: Sequence[int]) -> dict[tuple[int, _Occasion], tuple[Event, _Location]]:
+def _places_by_date(unit_ids: Sequence[int]) -> dict[tuple[int, _Occasion], tuple[Event, Location]]:
     """Return the events of series that these units hold and their places, by unit id and date of the series."""
     query = select(Event).where(Event.unit_id.in_(unit_ids), Event.series_id.is_not(None), is_in_feeds())
     query = query.where(Event.state != EventState.CANCELLED).order_by(Event.day, Event.id)
     events = db.session.scalars(query.options(joinedload(Event.unit), joinedload(Event.place))).all()
     halls = own_halls(events)
     return {
-        (event.unit_id, (event.series_id, event.nominal)): (
-            event,
-            _Location(event.venue_id or 0, halls.get(event.id) or event.place_text),
-        )
+        (event.unit_id, (event.series_id, event.nominal)): (event, location_in(event, halls.get(event.id)))
         for event in events
     }
 

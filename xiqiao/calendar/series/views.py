@@ -19,6 +19,7 @@ from xiqiao.calendar.events.series import (
 from xiqiao.calendar.models import Event
 from xiqiao.calendar.planning.unit_choice import unit_choice_page, unit_to_plan_for
 from xiqiao.calendar.planning.village_days import village_series_warning
+from xiqiao.calendar.replies.carrying import replies_warning
 from xiqiao.calendar.replies.sign_ups import sign_up_warning
 from xiqiao.calendar.series.actions import (
     ask_for_replies,
@@ -116,13 +117,14 @@ def change(series_id: int) -> Response:
         flash_message(f"已调整。以前的活动不变。{_later_parts_text(form.action_result)}")
         form.flash_new_invitees(series.unit)
         return redirect_to("series.show", series_id=form.action_result.id)
-    warning = sign_up_warning(select(Event.id).where(Event.series_id == series_id, Event.starts_at > now()))
+    coming_ids = select(Event.id).where(Event.series_id == series_id, Event.starts_at > now())
     return render_page(
         "calendar/series/series_edit.html",
         form.status,
         form=form,
         series=series,
-        warning=warning + _later_parts_text(series),
+        warning=sign_up_warning(coming_ids) + _later_parts_text(series),
+        replies_warning=replies_warning(coming_ids),
     )
 
 
