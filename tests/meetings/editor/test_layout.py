@@ -5,7 +5,6 @@ import pytest
 from tests.meetings.editor.clerk import words_of
 from tests.meetings.editor.helpers import answered, begun
 from tests.members.people import probationer
-from tests.support.cast import unit
 
 VOTE = "一、商量修路。\n经举手表决，赞成7票，反对1票，弃权1票，方案通过。"
 
@@ -32,16 +31,15 @@ def test_vote_card_shows_the_result_only_after_the_vote_is_entered(visitor):
     assert "✓ 通过 已记为党员大会决议" in words_of(entered)
 
 
-@pytest.mark.parametrize(("short", "login", "has_probationer"), [("东一", "feng", True), ("东二", "zhou", False)])
-def test_转正_button_is_unfolded_only_if_the_roll_has_a_probationary_member(
-    visitor, in_db, short, login, has_probationer
-):
+@pytest.mark.parametrize("name", ["", "刘新苗"])
+def test_decisions_on_probation_are_unfolded_only_if_the_text_names_a_probationer(visitor, in_db, name):
     in_db(lambda: probationer("刘新苗", "2024-09-01", short="东一"))
-    clerk = begun(visitor, VOTE, login=login, path=f"/meetings/new?unit={in_db(lambda: unit(short).id)}")
+    clerk = begun(visitor, f"{name}宣读了申请。\n{VOTE}")
     in_sight = [
         words_of(button)[2:].partition("：")[0] for button in clerk.tree.xpath("//*[@class='kinds']/*[@href or @name]")
     ]
-    assert in_sight == ["党员大会决议", "接收预备党员", "预备党员转正"][: 3 if has_probationer else 2]
+    on_probation = [f"{label}（{name}）" for label in ("预备党员转正", "延长预备期", "取消预备党员资格") if name]
+    assert in_sight == ["党员大会决议", "接收预备党员", *on_probation]
 
 
 def test_dismissed_vote_proposal_can_still_be_entered_in_the_record(visitor):

@@ -2,7 +2,7 @@
 
 import re
 
-from tests.meetings.editor.vote_pages import follow, url
+from tests.meetings.editor.vote_pages import url
 from tests.meetings.helpers import loaded
 from tests.meetings.votes.helpers import swap_of
 from tests.members.people import still_on_probation
@@ -28,9 +28,8 @@ def test_vote_on_full_membership_before_probation_ends_needs_confirmation(visito
     assert "表决 未记入" in feng.open(PAGE).words
     feng.post(vote, status=409, act="undo")
     feng.post("/meetings/1/answers", question="recorder", value="冯月好")
-    page = feng.open(PAGE)
-    assert ("预备期到" in page, "填写预备党员转正（麦小苗）" in page) == (True, True)
-    form = follow(feng, page, "：赞成 9，反对 0")  # the kind that was read comes first
+    form = feng.open(feng.fill_in(PAGE, vote, decision="voting.confirmation").location)
+    assert "预备期到" in form
     assert "赞成 9 票，超过应到 9 人的半数" in form
     feng.submit(form, url("confirmation"), status=422)
     feng.submit(form, url("confirmation"), status=303, is_early="y")
