@@ -1,15 +1,19 @@
 """A 街道 that begins on 5 January enters last year's minutes and submits that year's 手册, by the manuals alone."""
 
 import re
-from datetime import datetime
+from datetime import date, datetime
 
 import pytest
+from sqlalchemy import select, update
 
 from tests.support.days import stop_clock
 from tests.town_year import material, meetings, operations, setup
 from tests.town_year.material import CLERK, FIRST_NAMES, HEAD, SECRETARY
 from tests.town_year.town import YEAR, Town
+from xiqiao.appraisal.sheets.models import Mark
 from xiqiao.core.clock import SHANGHAI
+from xiqiao.core.db import db
+from xiqiao.organisation.models import Unit
 
 pytestmark = pytest.mark.slow
 
@@ -93,6 +97,43 @@ def test_first_pages_know_a_series_that_no_branch_holds_yet(town):
     assert re.search(r"写\d+月的主题", office.text)
     office.click("更多", "建档进度")
     assert "写每月的主题" in office.text
+
+
+def test_judge_marks_the_lines_of_meetings_for_the_year_before_the_installation(town):
+    operations.install(town)
+    setup.enter_town(town)
+    setup.open_accounts(town)
+    operations.open_to_phones(town)
+    operations.let_judges_score_outside(town)
+    office = town.signed_in("dangjian")
+    office.click("更多", "导入名单", "党员")
+    office.fill("名册日期", "2026-1-1")
+    setup.preview(office, "党员花名册.xlsx", material.roster())
+    office.click("导入")
+    with town.intranet.app_context():
+        db.session.execute(update(Unit).where(Unit.enabled_on.is_not(None)).values(enabled_on=date(YEAR, 1, 1)))
+        db.session.commit()
+    meetings.record_lecture_late(town)
+
+    office.click("评定", "发起评定")
+    office.click("使用此表", near="服务站考评表")
+    office.click("全选", near="站点")
+    first, *others = material.MARKS
+    office.fill("没有账号的评委，第 1 名", first)
+    office.click("添加评委")
+    for number, name in enumerate(others, 2):
+        office.fill(f"没有账号的评委，第 {number} 名", name)
+    office.click("开始评分", "制发评委条")
+    judge = town.scan(office, near=first)
+    judge.click("开始评分")
+    judge.click_name(next(iter(material.STATIONS)))
+    judge.click("开始评分")
+    for line in ("三会一课", "主题党日"):
+        assert f"{line}完成率：无数据，请按纸质资料评分" in judge.text
+        judge.fill(f"其他分数 ：{line}", "4")
+    judge.click("提交")
+    with town.intranet.app_context():
+        assert db.session.scalars(select(Mark.points)).all() == [4, 4]
 
 
 def test_first_pages_lead_from_an_imported_plan_to_februarys_party_day_on_a_phone(town):

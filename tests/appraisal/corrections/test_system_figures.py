@@ -10,8 +10,9 @@ from tests.appraisal.short import scores
 from tests.organisation.helpers import change
 from tests.support.cast import unit
 from tests.support.log import logged
+from xiqiao.appraisal.results.progress import incomplete_sheets
 from xiqiao.appraisal.shared_marks.actions import correct_mark
-from xiqiao.appraisal.sheets.queries import shared_marks
+from xiqiao.appraisal.sheets.queries import shared_marks, submitted_sheets
 
 
 @pytest.fixture(autouse=True)
@@ -62,6 +63,21 @@ def test_closing_keeps_the_marks_of_judges_and_a_figure_whose_data_are_gone(lin,
     assert re.search("结束以后.*还能改.*不能再改.*结束评分并计算星级", page.words)
     lin.submit(page, ADVANCE, status=303)
     assert in_db(points) == ["83.50", "83.50", "93.50"]
+
+
+@pytest.mark.both_engines
+def test_round_page_names_figures_that_count_too_much_and_the_sheets_to_complete(lin, in_db):
+    FIGURES["东一"] = (7, 13, ())
+    assert "不该算的部分" not in lin.open(ROUND)
+    FIGURES["东二"] = (0, 2, ())
+    assert re.search("东二服务站的系统数据里有现在不该算的部分[^。]*。 重新提取系统数据", lin.open(ROUND).words)
+    del FIGURES["东一"]
+    count = in_db(lambda: len(submitted_sheets(1)))
+    page = lin.open(ROUND)
+    assert ("东一服务站、东二服务站的系统数据" in page, f"有 {count} 张要退回补评" in page) == (True, True)
+    lin.fill_in("/rounds/1/collecting", "/rounds/1/collecting/figures")
+    assert "不该算的部分" not in lin.open(ROUND)
+    assert in_db(lambda: len(incomplete_sheets(loaded(1)))) == count
 
 
 def test_rows_above_the_closing_button_use_the_wording_of_a_subdistrict(lin, in_db):
