@@ -73,6 +73,7 @@ def matter(number: int, units: Sequence[Unit], villages: dict[str, int]) -> dict
         "due_on": begun(number) + timedelta(days=9) if waits else NO_LIMIT,
         "begun_on": begun(number),
         "ended_on": None if waits else begun(number) + timedelta(days=8),
+        "steps_ended_on": None if waits else begun(number) + timedelta(days=8),
         "version": 1,
     }
 

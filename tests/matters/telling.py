@@ -13,7 +13,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.matters.models import Matter, MatterOrigin, Satisfaction, Track
-from xiqiao.matters.projects.actions import plan_project
+from xiqiao.matters.projects.actions import plan_project, propose
 from xiqiao.matters.projects.rules import project_snapshot
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.reports.actions import report_matter
@@ -101,6 +101,18 @@ def planned(milestones=((30, "完成设计"), (90, "完工验收")), to="樵东�
     until = [(soon(days), name) for days, name in milestones]
     plan(project, until, reason="就近", to=to, planned=Decimal(250_000), goal="新增 80 个车位")
     return read_whole(project)
+
+
+def proposed(report):
+    """Propose the report as a project, and return that."""
+    report = load(report.id)
+    return load(propose(report, "整条路一起改", title="整条路的改造", edit=edit(report)).id)
+
+
+def finished(project):
+    """List, plan and finish a candidate."""
+    plan(done(load(project.id), "列入", by="lin"), [], reason="")
+    return done(done(load(project.id), ""), "修好了。", by="lin", satisfaction=Satisfaction.SATISFIED)
 
 
 def step_url(in_db, key):

@@ -93,7 +93,7 @@ def test_dropped_matter_stays_on_staff_and_reporter_dashboards_for_a_week(visito
     for days in (8, 7):
         with in_db:
             for key in keys:
-                load(key).ended_on = ago(days)
+                load(key).ended_on = load(key).steps_ended_on = ago(days)
         for reader, line in (
             (wen, f"请打电话：{LINE}"),
             (hebo, "未予办理：公交站没有凳子"),

@@ -24,7 +24,7 @@ from tests.support.days import ago, soon
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
-from xiqiao.matters.figures import answered_in_time, complete_decisions
+from xiqiao.matters.figures import answered_in_time, complete_decisions, reports_due
 from xiqiao.matters.models import NO_LIMIT, MatterState, Track
 from xiqiao.matters.queries import read_whole
 from xiqiao.matters.reports.joining import separate
@@ -46,8 +46,7 @@ def test_on_time_figure_is_the_share_of_due_reports_answered_by_their_deadline()
     village, branch, other = unit("樵东村"), unit("东一"), unit("樵西村")
     figures = answered_in_time([village, branch, other], ago(30), soon(30))
     assert {key: figure[:2] for key, figure in figures.items()} == {village.id: (1, 3), branch.id: (1, 3)}
-    town = unit("西樵镇")
-    assert answered_in_time([town], ago(30), soon(30), with_direct=True)[town.id][:2] == (2, 4)
+    assert sorted(counted.is_good for _, counted in reports_due(ago(30), soon(30))) == [False, False, True, True]
     assert figures[village.id].evidence[1:] == (
         f"{late.code}：期限{day(ago(1))}，{day(today())}答复（樵东村承办）",
         f"{late.year}-3：期限{day(ago(2))}，还没有答复（樵东村承办）",

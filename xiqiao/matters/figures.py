@@ -58,10 +58,14 @@ class StepDeadline(NamedTuple):
         return self.ended_on > self.due_on
 
 
-def answered_in_time(
-    units: Sequence[Unit], since: date, until: date, *, with_direct: bool = False
-) -> Mapping[int, UnitFigure]:
-    """Return the share of reports due in the period that missed no deadline (微实事按时办结率), by unit id.
+def answered_in_time(units: Sequence[Unit], since: date, until: date) -> Mapping[int, UnitFigure]:
+    """Return the share of reports due in the period that missed no deadline (微实事按时办结率), by unit id."""
+    reports = [(unit_id, counted) for unit_id, counted in reports_due(since, until) if not counted.matter.is_direct]
+    return _unit_figures(units, reports, until)
+
+
+def reports_due(since: date, until: date) -> list[tuple[int, CountedMatter]]:
+    """Return the reports that were due in the period, each after the id of its unit.
 
     Each report counts once (docs/rules.md#matters). Reports that were dropped or joined in time, and open reports that
     are not overdue, do not count.
@@ -70,12 +74,10 @@ def answered_in_time(
     is_waiting = and_(Step.entry == ANSWER, Step.done_on.is_(None), Matter.state == MatterState.OPEN)
     query = select(Matter, unit_id_on(until), Step).join(Step, Step.matter_id == Matter.id)
     query = query.where(Matter.track == Track.SMALL, Step.is_skipped.is_(False), or_(is_done, is_waiting))
-    if not with_direct:
-        query = query.where(Matter.is_direct.is_(False))
     rows = db.session.execute(query.order_by(Matter.id, Step.entered_at.is_(None), Step.entered_at, Step.id))
     steps_by_report = grouped_rows(((matter, unit_id), step) for matter, unit_id, step in rows)
     judged = {key: _judge_report(key[0], steps, since, until) for key, steps in steps_by_report.items()}
-    return _unit_figures(units, [(unit_id, counted) for (_, unit_id), counted in judged.items() if counted], until)
+    return [(unit_id, counted) for (_, unit_id), counted in judged.items() if counted]
 
 
 def _judge_report(matter: Matter, steps: Sequence[Step], since: date, until: date) -> CountedMatter | None:

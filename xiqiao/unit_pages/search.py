@@ -1,4 +1,4 @@
-"""Search for units, each with the unit above it and its secretary, and for their brands (一村一品)."""
+"""Search for units, each with the unit above it and its secretary, for their brands (一村一品), and for 三亮 cards."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -13,11 +13,11 @@ from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.core.search.registry import Catalogue, Hit, finds, splits_words
-from xiqiao.core.search.words import unit_word
+from xiqiao.core.search.words import spellings, unit_word
 from xiqiao.core.storage.cache import cached
 from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.core.text.characters import folded
-from xiqiao.members.models import Member, Post, PostKind
+from xiqiao.members.models import PRESENT, Member, Post, PostKind
 from xiqiao.members.register.queries import posts_on
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.town_names import town_wording
@@ -51,6 +51,14 @@ def _brands() -> Catalogue[Any]:
     units = select(Unit.id, Unit.kind, Unit.short_name, Unit.brand).where(Unit.ended_on.is_(None), Unit.brand != "")
     rows = db.session.execute(units.order_by(tree_order(Unit.path)))
     return Catalogue((unit, folded(f"{unit.brand} {unit.short_name}")) for unit in rows)
+
+
+@cached(Member)
+def _pledges() -> Catalogue[Any]:
+    authors = select(Member.id, Member.name, Member.name_pinyin, Member.pledge).order_by(Member.id)
+    has_card = Member.pledge != "", Member.standing.in_(PRESENT), Member.branch_id.is_not(None)
+    rows = db.session.execute(authors.where(*has_card))
+    return Catalogue((author, f"{folded(author.name)} {spellings(author.name_pinyin)}") for author in rows)
 
 
 @cached(Unit)
@@ -90,3 +98,9 @@ def _brands_found(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
         if any(word in folded(unit.brand) for word in words):  # the name of the unit alone finds only the unit
             note = f"{unit.short_name}，{unit.kind.brand_heading}"
             yield Hit(unit.brand, url_for("display.brands", card=unit.id), note=note)
+
+
+@finds("页面", "read_network")
+def _pledges_found(_person: Person, words: Sequence[str]) -> Iterator[Hit]:
+    for author in _pledges().first(words):
+        yield Hit(f"{author.name}的三亮卡", url_for("display.pledges", card=author.id), note=author.pledge)

@@ -140,7 +140,7 @@ def test_rating_given_on_the_receipt_cannot_be_undone():
 @pytest.mark.parametrize("over", [finished, lambda: rated(answered())], ids=["decision", "streetlight"])
 def test_undoing_a_reopening_restores_the_finished_state(over):
     matter = over()
-    matter.ended_on = ago(3)
+    matter.ended_on = matter.steps_ended_on = ago(3)
     ended_on, there = matter.ended_on, {step.id for step in matter.steps}
     matter = undone(taken_up_again(matter))
     assert (matter.state, matter.ended_on, matter.stage) == (MatterState.DONE, ended_on, "")

@@ -95,7 +95,7 @@ def test_reporters_are_erased_a_year_after_closing_and_never_while_open(context)
 
 
 def test_nightly_job_erases_reporters_after_the_retention_period(context):
-    dropped(reported()).ended_on = later(today(), months=-3)
+    dropped(reported()).steps_ended_on = later(today(), months=-3)
     for months, is_on, expected in ((12, True, "陈大妈"), (3, False, "陈大妈"), (3, True, "")):
         for rule, value in ((MONTHS_KEPT, months), (FORGETTING, is_on)):
             if in_force(rule) != value:

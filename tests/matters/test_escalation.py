@@ -1,0 +1,115 @@
+"""A report that goes on as a project is finished when its project is, on every page alike."""
+
+import re
+from io import BytesIO
+
+import pytest
+from openpyxl import load_workbook
+
+from tests.matters.telling import (
+    accepted,
+    done,
+    dropped,
+    edit,
+    finished,
+    joined,
+    load,
+    proposed,
+    rated,
+    receipt_url,
+    reported,
+    taken_up_again,
+    undone,
+)
+from tests.outreach.telling import heard
+from tests.support.cast import unit
+from tests.support.days import ago
+from xiqiao.core.clock import today
+from xiqiao.core.db import db
+from xiqiao.matters.figures import answered_in_time
+from xiqiao.matters.models import MatterOrigin, MatterState
+from xiqiao.matters.reports.forgetting import reports_ended_by
+from xiqiao.matters.reports.joining import separate
+from xiqiao.outreach.queries import matters_of
+
+TITLES = ("水沟盖板断裂", "码头台阶塌陷", "幼儿园缺围栏", "塘基冒水")
+
+
+def report(title):
+    return accepted(reported(), title=title)
+
+
+def closed(matter):
+    return rated(done(load(matter.id)))
+
+
+def called_finished(office, receipts):
+    """Return the titles that all pages call finished, and check that their counts agree."""
+    db.session.commit()
+    year, month, query = today().year, today().month, "state=done&track=small"
+    sheet = load_workbook(BytesIO(office.client.get(f"/matters/list.xlsx?{query}").data)).active
+    texts = (
+        office.open(f"/matters?{query}").words,
+        str(list(sheet.values)),
+        office.open(f"/matters/done/{unit('樵东村').id}/{year}/{month}").words,
+        office.open("/town").words.partition("本月议定和办结事项")[2],
+        " ".join(title for title, url in receipts.items() if "已办结" in office.open(url).words),
+    )
+    (titles,) = {tuple(title for title in TITLES if title in text) for text in texts}
+    assert re.search(r"微实事登记4件，已办结(\d+)件", office.open("/meetings/books/1").words)[1] == str(len(titles))
+    return titles
+
+
+@pytest.mark.both_engines
+def test_all_pages_agree_through_project_join_rejection_and_reopening(visitor, context):
+    office = visitor("zhou")
+    plain, built, rejected, joining = reports = [report(title) for title in TITLES]
+    receipts = {matter.title: receipt_url(matter) for matter in reports}
+    leak = reported("山塘渗漏")
+    project_ids = [proposed(matter).id for matter in (built, rejected, leak)]
+    joined(load(leak.id), load(joining.id))
+    for matter in (plain, built, rejected, joining):
+        closed(matter)
+    assert called_finished(office, receipts) == TITLES[:1]
+    assert "已转重点项目 一件小事解决不了" in office.open(receipts["塘基冒水"]).words
+    assert "/proposal" not in office.open(f"/matters/{joining.id}").html
+
+    db.session.rollback()  # a page has begun a reading transaction
+    finished(load(project_ids[0]))
+    dropped(load(project_ids[1]))
+    finished(load(project_ids[2]))
+    assert called_finished(office, receipts) == ("水沟盖板断裂", "码头台阶塌陷", "塘基冒水")
+    assert "这次没有列入清单" in office.open(receipts["幼儿园缺围栏"])
+
+    db.session.rollback()
+    taken_up_again(load(project_ids[0]))
+    separate(load(leak.id), edit(load(leak.id)))  # its project leaves with it
+    joined(load(leak.id), other := reported("别处"))
+    assert (load(joining.id).project_id, load(other.id).project_id) == (None, project_ids[2])
+    assert (load(built.id).state, load(joining.id).state) == (MatterState.ESCALATED, MatterState.DONE)
+    village = unit("樵东村")
+    assert answered_in_time([village], today(), today().replace(year=today().year + 1))[village.id][:2] == (4, 4)
+
+
+def test_report_ends_with_its_project_but_its_reporter_is_erased_by_her_own_steps(context):
+    matter = closed(report("码头台阶塌陷"))
+    matter.ended_on = matter.steps_ended_on = ago(400)
+    finished(proposed(matter))
+    assert (load(matter.id).state, load(matter.id).ended_on) == (MatterState.DONE, today())
+    assert [ended.id for ended in db.session.scalars(reports_ended_by(ago(365)))] == [matter.id]
+    matter = undone(taken_up_again(load(matter.id)))
+    assert (matter.steps_ended_on, matter.ended_on) == (ago(400), today())
+
+
+def test_open_report_stays_open_when_its_project_is_finished(context):
+    matter = report("码头台阶塌陷")
+    finished(proposed(matter))
+    assert load(matter.id).is_open
+    assert closed(matter).state is MatterState.DONE
+
+
+def test_note_of_a_visit_says_that_the_project_was_rejected(context):
+    note, matter = heard(), closed(report("码头台阶塌陷"))
+    matter.origin, matter.origin_id = MatterOrigin.VISIT, note.id
+    dropped(proposed(matter))
+    assert matters_of([note])[note.id].state_text == "已转重点项目，这次没有列入清单"
