@@ -20,6 +20,7 @@ from xiqiao.audit.models import Entry
 from xiqiao.audit.record import audit_log
 from xiqiao.config import POSTGRESQL_SCHEMES, Settings
 from xiqiao.core.db import db
+from xiqiao.core.locking.transactions import keep_lock_while_silent
 from xiqiao.files.disk import PART, delete_path, gone_afterwards, sync_file, sync_folder
 from xiqiao.operations.backups.actions import create_backup
 from xiqiao.operations.backups.databases import client_path, database_url, octets_of_copy, refuse_if_in_use
@@ -164,6 +165,8 @@ def fill(source: Engine) -> int:
     """Make the schema in the current database, copy the rows in one transaction, and return their number."""
     migrate()
     with source.begin() as old, db.engine.begin() as new:  # as a writer, so that nobody changes the source meanwhile
+        keep_lock_while_silent(old)
+        keep_lock_while_silent(new)
         count = copy_all_rows(old, new)
     audit_log("installation.moved", by=None, engine="SQLite" if settings().is_sqlite else "PostgreSQL", rows=count)
     db.session.commit()
