@@ -6,8 +6,12 @@ import pytest
 from sqlalchemy import update
 
 from tests.imports.books import HE, roster
+from tests.imports.staged import uploaded
 from tests.support.batches import confirmed, outcomes
-from tests.support.cast import member
+from tests.support.cast import account, member
+from tests.support.database import count_of
+from xiqiao.accounts.models import Grant
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.locking.transactions import own_transaction
@@ -61,7 +65,7 @@ def test_import_batch_stays_discarded_if_it_is_discarded_while_being_read(take_i
 
 
 @pytest.mark.parametrize(
-    ("change", "sentence"), [({"state": BatchState.CONFIRMED}, "已经办理过"), ({"fingerprint": "x"}, "看过新的预览")]
+    ("change", "sentence"), [({"state": BatchState.CONFIRMED}, "已经办理过"), ({"fingerprint": "x"}, "预览已经更新")]
 )
 def test_confirming_an_import_is_refused_if_it_is_confirmed_or_reread_concurrently(
     take_in, while_comparing, change, sentence
@@ -70,3 +74,12 @@ def test_confirming_an_import_is_refused_if_it_is_confirmed_or_reread_concurrent
     while_comparing(lambda session: session.execute(update(Batch).values(change)))
     with pytest.raises(RuleBroken, match=sentence):
         confirmed(batch)
+
+
+def test_import_is_not_written_after_its_authors_role_has_ended(lin, in_db, while_comparing):
+    path, lin_id = uploaded(lin, roster(HE)), in_db(lambda: account("lin").id)
+    page, members_before = lin.open(path), in_db(lambda: count_of(Member))
+    ending = update(Grant).filter_by(account_id=lin_id).values(ended_at=now(), ended_reason="调离")
+    while_comparing(lambda session: session.execute(ending))
+    lin.submit(page, f"{path}/confirm", status=404)
+    assert in_db(lambda: count_of(Member)) == members_before

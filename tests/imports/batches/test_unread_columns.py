@@ -1,8 +1,17 @@
 """The preview names unread columns first, and does not claim that everything was read."""
 
+from runpy import run_path
+
+import pytest
+
 from tests.imports.books import book
-from tests.imports.staged import confirmed_page, uploaded
+from tests.imports.staged import confirmed_page, taken_in, uploaded
+from tests.support.batches import confirmed
+from tests.support.database import stored_rows
+from xiqiao.config import ROOT
+from xiqiao.core.db import db
 from xiqiao.imports.batches import preview
+from xiqiao.imports.batches.actions import discard
 
 HEAD = ["标题", "日期"]
 ROWS = [["义诊", "2027-3-9"], ["植树", "2027-3-12"]]
@@ -40,3 +49,26 @@ def test_line_numbers_weekdays_and_private_columns_are_not_called_unread(lin):
     assert "本系统不收：身份证号、住址。" in page
     fields = lin.open(f"{path}/columns").form(f"{path}/answers")["fields"]
     assert [key for name, key in fields.items() if name.startswith("column_")] == ["title", "day"]
+
+
+@pytest.mark.parametrize("finish", [confirmed, lambda batch: discard(batch, by=None)])
+def test_finished_import_keeps_no_cell_of_an_unread_column(context, finish):
+    roster = book(
+        [
+            ["姓名", "性别", "所在支部", "入党日期", "转正日期", "健康状况"],
+            ["陆阿金", "女", "东一", "2005-7-1", "2006-7-1", "高血压"],
+        ]
+    )
+    batch = taken_in(roster, "名册.xlsx", "members")
+    stored_headings = batch.headings
+    assert "高血压" in str(stored_headings)
+    finish(batch)
+    db.session.flush()
+    assert "高血压" not in str(stored_rows())
+
+    batch.headings = stored_headings  # as earlier releases left it
+    waiting = taken_in(roster, "名册.xlsx", "members")
+    (migration,) = (ROOT / "xiqiao/migrations/versions").glob("*_words_that_stay_gone.py")
+    run_path(str(migration))["remove_samples"](db.session.connection())
+    db.session.expire_all()
+    assert ["高血压" in str(each.headings) for each in (batch, waiting)] == [False, True]

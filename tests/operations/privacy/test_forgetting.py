@@ -1,14 +1,15 @@
 """Reporters and objectors are forgotten on request, and by a rule after their matter has ended."""
 
 from datetime import timedelta
+from runpy import run_path
 
 import pytest
-from sqlalchemy import select
+from sqlalchemy import delete, select, text
 
 from tests.appraisal.results.helpers import announced
-from tests.matters.telling import accepted, answered, done, dropped, joined, load, rated, receipt_url, reported
+from tests.matters.telling import accepted, answered, done, dropped, edit, joined, load, rated, receipt_url, reported
 from tests.rulebook.rules import set_rule
-from tests.support.cast import account, person
+from tests.support.cast import account, person, unit
 from tests.support.database import stored_rows
 from tests.support.log import logged
 from xiqiao.appraisal.objections.actions import (
@@ -18,11 +19,17 @@ from xiqiao.appraisal.objections.actions import (
     withdraw_own_objection,
 )
 from xiqiao.appraisal.results.models import Objection
+from xiqiao.audit.models import HiddenEntry
+from xiqiao.audit.queries import first_error
+from xiqiao.config import ROOT
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import later
 from xiqiao.core.db import db
-from xiqiao.matters.models import Report
+from xiqiao.matters.models import MatterOrigin, Report
+from xiqiao.matters.reports.actions import report_matter
+from xiqiao.matters.reports.forgetting import forget_reporters
 from xiqiao.matters.reports.joining import join_public_report
+from xiqiao.matters.workflow.closing import object_to_dropping
 from xiqiao.operations import nightly
 from xiqiao.operations.privacy.forgetting import BY_UPGRADE, forget_expired
 from xiqiao.operations.privacy.settings import FORGETTING, MONTHS_KEPT
@@ -70,6 +77,45 @@ def test_office_can_erase_the_reporters_of_a_matter_and_of_reports_joined_to_it(
         ]
     assert "换好了" in visitor().open(receipt)
     assert "已经删除" in zhou.open(path)
+
+
+def entries_of(auditor, name):
+    return auditor.open(f"/log?actor={name}").words.partition("不再显示")[2]
+
+
+@pytest.mark.both_engines
+@pytest.mark.parametrize("is_by_upgrade", [False, True])
+def test_log_no_longer_connects_an_erased_reporter_with_her_report(visitor, in_db, is_by_upgrade):
+    with in_db:
+        hebo, target = account("hebo"), accepted(reported())
+        own, kept = (
+            report_matter(
+                unit("东一"), text="灯", place="", origin=MatterOrigin.ACCOUNT, account=hebo, by=hebo, at=now()
+            )
+            for _ in range(2)
+        )
+        join_public_report(load(own.id), target.id, by=hebo, at=now())
+        target = dropped(load(target.id))
+        own, target = load(own.id), load(target.id)
+        object_to_dropping(own, target, "还是要办", edit(target, "hebo"))
+        own_id, codes = own.id, [f"微实事 {matter.code}" for matter in (target, own, kept)]
+    auditor = visitor("ashen")
+    assert [code in entries_of(auditor, "何炳坤") for code in codes] == [True, True, True]
+    with in_db:
+        forget_reporters([load(own_id)], why="本人要求", by=account("zhou"))
+        if is_by_upgrade:
+            hide_as_the_upgrade_does()
+        assert first_error() is None
+    assert [code in entries_of(auditor, "何炳坤") for code in codes] == [False, False, True]
+    assert f"删除了 {codes[1]} 的反映人" in auditor.open(f"/log?thing=matter {own_id}").words
+
+
+def hide_as_the_upgrade_does():
+    db.session.flush()
+    db.session.execute(delete(HiddenEntry))
+    (migration,) = (ROOT / "xiqiao/migrations/versions").glob("*_words_that_stay_gone.py")
+    for name in ("HIDE_REPORTERS", "HIDE_OBJECTORS"):
+        db.session.execute(text(run_path(str(migration))[name]))
 
 
 def test_one_reporter_can_be_removed_without_the_others(visitor, in_db):
@@ -139,3 +185,8 @@ def test_dashboard_proposes_automatic_erasure_of_reporters_until_the_office_deci
         assert path in lin.open("/")
         lin.fill_in(path, answer=answer)
         assert (path in lin.open("/"), in_db(lambda: in_force(FORGETTING))) == (False, answer == "on")
+
+
+def test_only_the_system_administrator_reads_a_birth_month_on_the_page_of_an_account(visitor, in_db):
+    path = f"/accounts/{in_db(lambda: account('hebo').id)}"
+    assert ["1948-03" in visitor(login).open(path) for login in ("axi", "aan", "feng")] == [True, False, False]

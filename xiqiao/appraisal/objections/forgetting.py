@@ -10,8 +10,13 @@ from sqlalchemy import Select
 
 from xiqiao.appraisal.objections.queries import whole_objections
 from xiqiao.appraisal.results.models import Objection, ObjectionState
+from xiqiao.audit.listing import hide_entries
+from xiqiao.audit.models import Entry
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
+
+#: Actions of the log that an objector does herself.
+_OBJECTORS_ACTS = ("objection.received", "objection.corrected", "objection.withdrawn")
 
 
 def objections_ended_by(last_day: date) -> Select[Objection]:
@@ -26,6 +31,8 @@ def forget_objectors(objections: Iterable[Objection], *, why: str, by: Person | 
             continue
         if objection.objector_id is not None:  # the objector has entered it, and may have withdrawn it
             objection.by_name = ""
+            is_about_it = Entry.ref_kind == objection.reference.kind, Entry.ref_id == objection.id
+            hide_entries(*is_about_it, Entry.act.in_(_OBJECTORS_ACTS), Entry.actor_id == objection.objector_id)
         # Only a withdrawal can be the objector's own; an answer under the same name is a namesake's.
         if objection.state is ObjectionState.WITHDRAWN and objection.replied_by_name == objection.objector_name:
             objection.replied_by_name = ""

@@ -10,13 +10,13 @@ A request may write, or send more than a small form, only after its sender is pr
 from collections.abc import Callable
 from typing import Any, TypeVar
 
-from flask import Flask, abort, current_app, g, has_request_context, request, url_for
+from flask import Flask, abort, current_app, has_request_context, request, url_for
 from flask.sessions import SecureCookieSessionInterface
 from flask_login import current_user
 from werkzeug.exceptions import RequestEntityTooLarge
 
 from xiqiao.config import Settings
-from xiqiao.core.authority import SignInNeeded, is_outward_endpoint, serves_anonymous
+from xiqiao.core.authority import SignInNeeded, is_outward_endpoint, reload_user, serves_anonymous
 from xiqiao.core.db import db
 from xiqiao.core.http import bodies
 from xiqiao.core.http.before_lock import refuse_long_lists, stores_nothing
@@ -90,9 +90,7 @@ def _check_sender() -> None:
         _parse_body_of_stranger()
         return
     db.session.rollback()
-    # A slip may be voided meanwhile, so its session is loaded again under the write lock.
-    g.pop("account_session", None)
-    g.pop("_login_user", None)  # Flask-Login caches `current_user` here
+    reload_user()  # under the write lock, since a slip may be voided meanwhile
     bodies.parse_body(limits)
     _begin_writing()
 
