@@ -55,7 +55,7 @@ class AccountsOnUnits(UnitHooks):
     def end(self, unit: Unit, on: date, reason: str) -> None:
         """End the roles of closed accounts, which could be restored, and move accounts to their members' branches."""
         for grant in open_grants(_outlasts(unit, on)):
-            grant.end(f"{unit.short_name}已撤销", by=None, at=now())
+            grant.end(f"{unit.short_name}已撤销", by=None, at=now(), with_unit=True)
         accounts = select(Account).where(Account.unit_id == unit.id, _is_member_elsewhere(unit))
         for account in db.session.scalars(accounts).all():
             account.unit_id = db.session.get_one(Member, account.member_id).branch_id
@@ -67,7 +67,7 @@ class AccountsOnUnits(UnitHooks):
             if grant.role is Role.MEMBER and grant.delegated_from_id is None:
                 grant.unit = successor
             else:
-                grant.end(f"{unit.short_name}并入{successor.short_name}", by=by, at=now())
+                grant.end(f"{unit.short_name}并入{successor.short_name}", by=by, at=now(), with_unit=True)
         accounts = update(Account).where(Account.unit_id == unit.id)
         db.session.execute(accounts.values(unit_id=successor.id, version=Account.version + 1))
 

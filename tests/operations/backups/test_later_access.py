@@ -7,14 +7,17 @@ from datetime import timedelta
 
 import pytest
 from flask_migrate import downgrade
-from sqlalchemy import select, text
+from sqlalchemy import delete, select, text
 from sqlalchemy.engine import make_url
 
 from tests.accounts.access import disable, end_role, give, grant_of
 from tests.appraisal.rounds.helpers import loaded, scoring
+from tests.imports.books import book
+from tests.imports.staged import taken_in
 from tests.members.people import enter
 from tests.organisation.helpers import end
 from tests.support import engines
+from tests.support.batches import confirmed, rolled_back
 from tests.support.cast import account, member, one, unit
 from tests.support.days import ago, stop_clock
 from tests.support.forked import forked
@@ -36,6 +39,7 @@ from xiqiao.calendar.feeds.models import FeedKind
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role
+from xiqiao.imports.models import Batch
 from xiqiao.members.facts import FactKind
 from xiqiao.operations.backups import databases, replacing
 from xiqiao.operations.backups.actions import create_backup
@@ -160,8 +164,9 @@ def test_last_holders_of_essential_roles_and_the_office_are_named_exceptions(run
         grant_of("lin").end("调离", by=None, at=now())
         grant_of("zhou").end("调离", by=None, at=now())
         disable("lin")
-    exceptions = "".join(line for line in restored(run, backup).splitlines() if line.startswith("例外"))
-    assert [login in exceptions for login in ("aan", "axi", "zhou", "lin")] == [True, True, True, False]
+    for _ in range(3):
+        exceptions = "".join(line for line in restored(run, backup).splitlines() if line.startswith("例外"))
+        assert [login in exceptions for login in ("aan", "axi", "zhou", "lin")] == [True, True, True, False]
     with in_db:
         assert (vacancies(), has_role("zhou"), has_role("lin")) == ([], True, False)
         assert is_right_password(account("aan").password_hash, LATER)
@@ -303,3 +308,59 @@ def test_database_of_another_installation_is_no_later_state(context):
     state = read_access(db.session.connection())
     other = replace(state, first_entry=state.first_entry | {"hash": "0" * 64})
     assert (state.follows(state), other.follows(state)) == (True, False)
+
+
+def test_two_restores_in_a_row_give_no_id_twice(run, in_db):
+    backup = in_db(create_backup)
+    lost_id = in_db(lambda: new_route_id("甲"))
+    restored(run, backup)
+    restored(run, backup)
+    restored(run, in_db(create_backup))
+    assert in_db(lambda: new_route_id("乙")) == lost_id + 1
+
+
+def test_older_copy_and_then_a_newer_backup_leave_the_newer_passwords(run, app, in_db, settings, monkeypatch):
+    older = in_db(create_backup)
+    in_db(lambda: set_password(account("feng"), LATER, act="account.password_changed", at=now()))
+    in_db(lambda: reset_second_factor(account("wen"), by=None, at=now()))
+    newer = in_db(create_backup)
+    with app.app_context():
+        lose_database(settings)
+    with monkeypatch.context() as patch:
+        patch.setattr("xiqiao.operations.backups.restore.list_backups", list)  # the newer one is not at hand
+        restored(run, older)
+    in_db(lambda: reset_second_factor(account("jie"), by=None, at=now()))
+    restored(run, newer)
+    with in_db:
+        assert is_right_password(account("feng").password_hash, LATER)
+        assert [account(login).is_activated for login in ("wen", "jie", "gu")] == [False, False, True]
+
+
+def test_restore_that_repairs_the_roll_back_of_a_roster_voids_no_card(run, in_db):
+    roster = book(
+        [["姓名", "性别", "所在支部", "入党日期", "转正日期"], ["陆阿金", "女", "东一", "2005-7-1", "2006-7-1"]]
+    )
+    batch_id = in_db(lambda: confirmed(taken_in(roster, "名册.xlsx", "members")).id)
+    card = in_db(lambda: new_card("陆阿金"))
+    backup = in_db(create_backup)
+    in_db(lambda: rolled_back(db.session.get_one(Batch, batch_id)))
+    assert "个人卡" not in restored(run, backup)
+    assert in_db(lambda: bool(card_of(card)))
+
+
+def test_role_that_an_undo_took_back_does_not_return(run, in_db):
+    grant_id = in_db(lambda: give("mai", Role.RECORDER, "东一").id)
+    backup = in_db(create_backup)
+    in_db(lambda: db.session.execute(delete(Grant).filter_by(id=grant_id)).rowcount)  # as a withdrawn handover does
+    for _ in range(2):
+        assert "终止的授权：mai" in restored(run, backup)
+        assert in_db(lambda: [grant.role for grant in grants_of(account("mai").id)]) == [Role.MEMBER]
+
+
+def test_merger_in_the_database_of_an_earlier_release_is_undone_with_its_roles(run, app, in_db):
+    backup = in_db(create_backup)
+    in_db(lambda: end(unit("东一"), unit("东二"), on=ago(1)))
+    with app.app_context():
+        downgrade(directory=str(MIGRATIONS), revision="0137")
+    restored(run, backup)
+    assert in_db(lambda: has_role("feng"))
