@@ -38,7 +38,7 @@ def test_creating_a_second_app_does_not_duplicate_todo_sources_or_undo_guards(ap
     modules = [vars(module) for name, module in sys.modules.items() if name.startswith("xiqiao.")]
     for name, registered in (
         ("TODO_SOURCES", dashboard._sources),
-        ("UNDO_GUARDS", [query for _, query in undo._guards]),
+        ("UNDO_GUARDS", list(dict.fromkeys(query for _, query in undo._guards))),  # a query may guard several tables
     ):
         declared = {entry for module in modules for entry in module.get(name, ())}
         if name == "UNDO_GUARDS":  # these two join relationships, so they are built after all models are loaded

@@ -11,6 +11,7 @@ from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.imports.batches import actions as batches
 from xiqiao.imports.batches import queries as batch_queries
+from xiqiao.imports.batches.rereading import read_with_answers
 from xiqiao.imports.batches.staging import read_batch
 from xiqiao.imports.importers import importers
 from xiqiao.imports.models import Batch, BatchState
@@ -28,6 +29,12 @@ def read_now(batch):
     key = batch.id
     read_batch(key)
     return db.session.get(Batch, key, populate_existing=True)
+
+
+def answered(batch, answers):
+    """Answer questions by their words, and read the list again."""
+    read_with_answers(batch, columns={}, other_answers=answers, at=now())
+    return read_now(batch)
 
 
 def staged_rows(batch):

@@ -5,13 +5,14 @@ from datetime import date
 from sqlalchemy import select
 
 from tests.imports.books import book, roster, table
-from tests.imports.staged import open_questions, reasons, staged_rows, tables_of
+from tests.imports.staged import answered, open_questions, reasons, staged_rows, tables_of
 from tests.support.batches import actions, confirmed, outcomes, rolled_back
 from tests.support.cast import account, member, unit
 from xiqiao.accounts.models import Account
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action
+from xiqiao.members.importing.elections import ADDITION, WHETHER_ELECTION
 from xiqiao.members.importing.posts_importer import PostsImporter
 from xiqiao.members.posts.holders import posts_held
 from xiqiao.organisation.models import Unit
@@ -66,7 +67,7 @@ def test_post_import_fills_vacant_posts_and_flags_occupied_ones(take_in):
         "东一 温家兴 书记 2026-3-1",
         "东二 没有此人 组织委员 2026-3-1",
     )
-    batch = take_in(book(rows, "职务"), "posts")
+    batch = answered(take_in(book(rows, "职务"), "posts"), {WHETHER_ELECTION: ADDITION})
     assert actions(batch) == [Action.NEW, Action.CONFLICT, Action.SAME, Action.CONFLICT]
     assert "温家兴在这段时间任书记" in reasons(batch)
     rolled_back(confirmed(batch))
@@ -74,7 +75,7 @@ def test_post_import_fills_vacant_posts_and_flags_occupied_ones(take_in):
 
 def test_imported_secretary_replaces_the_current_secretary(take_in):
     rows = "单位 姓名 职务 任职日期 依据|东一 冯月好 书记 2026-12-1 88号|东一 郭美玲 书记 2026-12-5"
-    batch = take_in(book(rows, "职务"), "posts")
+    batch = answered(take_in(book(rows, "职务"), "posts"), {WHETHER_ELECTION: ADDITION})
     assert actions(batch) == [Action.NEW, Action.CONFLICT]
     confirmed(batch)
     assert posts_held(unit("东一").id, date(2026, 12, 1))[0].member.name == "冯月好"

@@ -4,7 +4,7 @@ from tests.organisation.helpers import names
 from tests.organisation.unit_tables import is_branch, units
 from tests.support.helpers import cases
 from xiqiao.imports.tables.rows import Row
-from xiqiao.organisation.importing.higher_column import find_row_unit
+from xiqiao.organisation.higher_column import find_row_unit
 from xiqiao.organisation.listed_units import ListedUnits
 
 UNITS = units("""

@@ -15,14 +15,16 @@ from xiqiao.core.filters import QueryForm, id_argument
 from xiqiao.core.pages import render_page
 from xiqiao.core.paging import paginate
 
+_ACT_BY_LABEL = {act.label: key for key, act in CATALOGUE.items()}
+
 
 class LogFilter(QueryForm):
     actor = StringField("人员（姓名，或 #编号）", [Optional()], default="")
     act = SelectField(
-        "动作", choices=choices([("", "全部"), *((key, act.label) for key, act in CATALOGUE.items())]), default=""
+        "动作", choices=choices([("", "全部"), *((key, label) for label, key in _ACT_BY_LABEL.items())]), default=""
     )
     #: Subject of the entry. The name of the field is part of the page's URL.
-    thing = StringField("对象（名称，或 member 9）", [Optional()], default="")
+    thing = StringField("对象（名称，或 党员 9）", [Optional()], default="")
     since = DayField("从", [Optional()])
     until = DayField("到", [Optional()])
     #: Number of the last entry on the previous page.

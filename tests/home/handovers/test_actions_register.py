@@ -16,7 +16,7 @@ from xiqiao.core import clock
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.home.handovers.actions import carry_out_due
-from xiqiao.home.handovers.hooks import next_handover_url, withdraw_with_post
+from xiqiao.home.handovers.hooks import next_handover_url, withdraw_with_posts
 from xiqiao.members.models import PostKind
 from xiqiao.members.posts.holders import posts_held
 from xiqiao.resources.models import Place
@@ -77,18 +77,18 @@ def test_withdrawing_an_election_redirects_to_its_completed_handover(visitor, in
     with in_db:
         post = secretary("何炳坤")
         handed_over("hebo", "wen")
-        assert withdraw_with_post(post, account("lin")) == "", "it is back already"
+        assert withdraw_with_posts([post], account("lin")) == "", "it is back already"
 
 
 def test_withdrawing_an_appointment_does_not_withdraw_unrelated_handovers(context):
     post = secretary("何炳坤")
     of_clerk, of_secretary = sent_for("feng", "hebo"), sent_for("wen", "hebo", post.since - timedelta(days=1))
-    withdraw_with_post(post, account("lin"))
+    withdraw_with_posts([post], account("lin"))
     post.kind, of_secretary.since = PostKind.DEPUTY_SECRETARY, post.since
-    withdraw_with_post(post, account("lin"))
+    withdraw_with_posts([post], account("lin"))
     assert (of_clerk.is_waiting, of_secretary.is_waiting) == (True, True)
     post.kind = PostKind.SECRETARY
-    withdraw_with_post(post, account("lin"))
+    withdraw_with_posts([post], account("lin"))
     assert (of_clerk.is_waiting, of_secretary.is_waiting) == (True, False)
 
 

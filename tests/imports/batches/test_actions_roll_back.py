@@ -42,7 +42,7 @@ def test_import_rollback_undoes_the_whole_batch(take_in):
 def test_overlapping_imports_can_be_rolled_back_only_in_reverse_order(take_in, read_again):
     confirmed(take_in(roster([*HE, "木工"], more="备注")))
     assert member("陆阿金").note == "木工"
-    confirmed(take_in(book("单位 姓名 职务|东一 黄国权 委员"), "posts"))
+    confirmed(take_in(book("单位 姓名 职务 任职日期|东二 谭永福 委员 2026-3-1"), "posts"))
     second = take_in(roster([*HE[:3], "2005-7-3", "2006-7-1", "13900000008"]))
     first = confirmed(take_in(roster([*HE[:3], "2005-7-2", "2006-7-1", "13900000009"])))
     second = confirmed(read_again(second))  # uploaded earlier, and confirmed later

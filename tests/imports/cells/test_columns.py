@@ -35,6 +35,7 @@ def test_ordinary_roster_has_no_doubtful_columns():
         "转正时间": "confirmed",
         "联系电话": "phone",
         "所在党支部": "branch",
+        "组织关系转入时间": "arrived",
         "人员类别": "standing",
     }
 

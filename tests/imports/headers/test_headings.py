@@ -25,7 +25,7 @@ def test_column_heading_records_its_position_sample_values_and_possible_meanings
         "甲、乙",
         "C",
         "",
-        ["birth", "branch", "group", "standing", "joined", "confirmed", "phone", "note", "higher"],
+        ["birth", "branch", "group", "standing", "joined", "confirmed", "phone", "note", "arrived", "higher"],
         "东一",
         2,
     )

@@ -9,7 +9,7 @@ from tests.support.database import count_of
 from tests.support.days import soon
 from xiqiao.imports.tables.texts import ANSWER_ESTABLISH, ANSWER_KEEP_NAME, ANSWER_RENAME
 from xiqiao.members.importing.matches import IS_OTHER, IS_SAME, MOVE
-from xiqiao.organisation.actions import GROUPS_KEEP_NAMES, create_unit
+from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.models import BEGINNING, Unit, UnitKind
 from xiqiao.organisation.queries import states_of
 
@@ -62,14 +62,23 @@ def test_renamed_branch_gets_a_dated_change_that_the_roll_back_removes(lin, in_d
     assert in_db(lambda: unit("枫林社区第二支部").id) == branch_id
 
 
-def test_renaming_a_branch_warns_that_its_groups_keep_their_names(lin, in_db, branch_id):
-    def warnings():
-        pages = answered_page(lin, uploaded(lin, roster(*[GARDEN] * 4))), lin.open(f"/units/{branch_id}/edit")
-        return [GROUPS_KEEP_NAMES in page for page in pages]
+@pytest.mark.parametrize(
+    ("old_name", "new_name"),
+    [
+        ("中共西樵镇枫林社区第二支部第一小组", "中共西樵镇枫林社区翠湖花园支部第一小组"),
+        ("枫林社区第二支部第一小组", "翠湖花园第一小组"),
+        ("夕阳红第一小组", "夕阳红第一小组"),
+    ],
+)
+def test_groups_follow_the_name_of_their_branch_there_and_back(lin, in_db, branch_id, old_name, new_name):
+    def names():
+        return [state.name for state in states_of(one(Unit, parent_id=branch_id))]
 
-    assert warnings() == [False, False]
-    in_db(lambda: create_unit(UnitKind.PARTY_GROUP, name="第二支部第一小组", short_name="第一小组", parent=branch()))
-    assert warnings() == [True, True]
+    in_db(lambda: create_unit(UnitKind.PARTY_GROUP, name=old_name, short_name="第一小组", parent=branch()))
+    path = imported(lin, roster(*[GARDEN] * 4))
+    assert in_db(names) == [*dict.fromkeys([new_name, old_name])]
+    lin.fill_in(f"{path}/roll-back")
+    assert in_db(names) == [old_name]
 
 
 @pytest.mark.parametrize(

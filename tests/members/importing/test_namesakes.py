@@ -18,7 +18,8 @@ from xiqiao.core.db import db
 from xiqiao.imports.models import Batch
 from xiqiao.meetings.yearbook.figures import YearFigures
 from xiqiao.members.facts import FactKind
-from xiqiao.members.importing.matches import ADMITTED, IS_OTHER, MOVE, MOVED_IN, ONE_BY_ONE, WHETHER_MOVED
+from xiqiao.members.importing.admissions import ADMITTED, MOVED_IN
+from xiqiao.members.importing.matches import IS_OTHER, MOVE, ONE_BY_ONE, WHETHER_MOVED
 from xiqiao.members.models import Fact, Member
 
 YEAR = today().year

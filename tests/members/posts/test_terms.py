@@ -54,7 +54,7 @@ def test_refused_term_form_keeps_its_input_and_saves_nothing(visitor, stored):
     old_committee, person = committee(stored, today()), visitor("lin")
     for names, sentence in [
         ({"secretary": "王大明"}, "没有认出来：王大明（名册里没有）。"),
-        ({"secretary": "温家兴、黄国权"}, "温家兴在这段时间任书记，请先登记或更正免职。"),
+        ({"secretary": "温家兴、黄国权"}, "书记只能有一人。"),
         ({"committee_member": "区文杰"}, "区文杰（名册里没有）"),
         ({"committee_member": "麦小苗"}, "预备党员没有表决权"),
         ({"began_on": "2026-3-1"}, "当选日期应在上一届"),

@@ -17,7 +17,8 @@ from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import unit_label
 
 _CONSEQUENCES = (
-    "这期间才转来的人，也会列进转来以前的会议名单，看得到那些记录，包括批评意见；这期间转出、去世的人，名单里没有。"
+    "这期间才转来的人，表里没有转入日期的，也会列进转来以前的会议名单，看得到那些记录，包括批评意见；"
+    "这期间转出、去世的人，名单里没有。"
     "这些人请在补录会议以前，到党员页面逐个更正或登记。任职日期和已经定稿的记录不变。"
 )
 

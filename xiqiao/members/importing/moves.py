@@ -26,6 +26,17 @@ from xiqiao.members.register.fact_actions import log_new_fact, refuse_fact, rema
 from xiqiao.organisation.models import Unit
 
 
+def planned_stay(plan: Mapping[str, Any], branch_id: int) -> Fact:
+    """Return the unsaved 组织关系 that a plan begins."""
+    return Fact(
+        kind=FactKind.AFFILIATION,
+        since=date.fromisoformat(plan["since"]),
+        unit_id=branch_id,
+        is_admission=plan.get("is_admission"),
+        arrived_on=date.fromisoformat(plan["arrived"]) if "arrived" in plan else None,
+    )
+
+
 def why_not_move(facts: Sequence[Fact], since: date) -> str:
     """Return why a member cannot be transferred on `since`: a fact that it would end begins then or later; else ""."""
     for fact in valid_facts(facts, *ENDED_BY_TRANSFER):
@@ -44,7 +55,8 @@ class RosterMove:
         self.member = member
         self.old_branch_id = member.branch_id
         since = date.fromisoformat(plan["since"])
-        self.stay = Fact(kind=FactKind.AFFILIATION, since=since, unit_id=plan["moves_to"], basis=confirmed.basis)
+        self.stay = planned_stay(plan, plan["moves_to"])
+        self.stay.basis = confirmed.basis
         self.group_stays = []
         if group_id := plan["new"].get("group"):
             self.group_stays = [Fact(kind=FactKind.GROUP, since=since, unit_id=group_id, basis=GROUP_BASIS)]

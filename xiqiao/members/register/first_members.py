@@ -22,6 +22,7 @@ class FirstMember(NamedTuple):
     since: date
     #: Whether an earlier roster may move `since`: the member is still there, and nobody has corrected the day by hand.
     is_movable: bool
+    arrived_on: date | None
 
 
 class _Stay(NamedTuple):
@@ -37,7 +38,12 @@ def first_members(branch_ids: Collection[int] | None = None) -> dict[int, FirstM
     """Return the first members of these branches, or of all, by member id."""
     stays_by_branch = grouped_rows((stay.fact.unit_id, stay) for stay in _stays(branch_ids))
     return {
-        stay.fact.member_id: FirstMember(branch_id, stay.fact.since, not (stay.fact.until or stay.has_typed_start))
+        stay.fact.member_id: FirstMember(
+            branch_id,
+            stay.fact.since,
+            is_movable=not (stay.fact.until or stay.has_typed_start),
+            arrived_on=stay.fact.arrived_on,
+        )
         for branch_id, stays in stays_by_branch.items()
         if branch_ids is None or branch_id in branch_ids
         for stay in _of_first_roster(stays)
@@ -48,7 +54,7 @@ def _stays(branch_ids: Collection[int] | None) -> Iterator[_Stay]:
     """Yield the stays of everybody who ever was at one of these branches, the earliest first."""
     columns: list[Any] = [
         Fact.id, Fact.member_id, Fact.unit_id, Fact.since, Fact.until, Fact.batch_id, Fact.replaces_id,
-        Fact.superseded_at,
+        Fact.superseded_at, Fact.arrived_on,
     ]  # fmt: skip
     query = select(*columns).where(Fact.kind == FactKind.AFFILIATION).order_by(Fact.since, Fact.id)
     if branch_ids is not None:
@@ -109,6 +115,8 @@ def late_roster_start(unit: Unit, on: date, member_ids: Collection[int] | None =
         member.since
         for member_id, joined, founded_on in db.session.execute(query)
         if (member := members.get(member_id)) and member.is_movable
-        if max(joined.first if joined else date.min, founded_on or date.min) <= on < member.since
+        if max(joined.first if joined else date.min, founded_on or date.min, member.arrived_on or date.min)
+        <= on
+        < member.since
     ]
     return min(late_starts, default=None)

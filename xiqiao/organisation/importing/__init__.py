@@ -5,7 +5,7 @@ or plans a new one, and `derived_facts` derives a missing short name, kind, form
 
 Other lists only name units, and their importers build on `organisation.importers`:
 
-1. organisation/listed_units.py finds the unit of a row or title, and `higher_column` narrows it to a village.
+1. organisation/listed_units.py finds the unit of a row or title, and higher_column.py narrows it to a village.
 2. `new_units` proposes to create the unknown units of a roster or a list of places. `merged_units` and `predecessors`
    suggest an existing unit instead.
 3. After confirmation, `establishing` creates the agreed units and `renaming` renames branches. Both can undo it.

@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
-from xiqiao.organisation.importing.higher_column import find_higher
+from xiqiao.organisation.higher_column import find_higher
 from xiqiao.organisation.listed_units import ListedUnits
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import successors_of

@@ -11,7 +11,7 @@ from xiqiao.core.display.formatting import day
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.imports.importers import Confirmed, RowOutcome
 from xiqiao.imports.obstacles import Obstacle
-from xiqiao.organisation.actions import GROUPS_KEEP_NAMES, edit_unit
+from xiqiao.organisation.actions import edit_unit, groups_below
 from xiqiao.organisation.importing.derived_facts import short_name_of
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import states_of
@@ -36,7 +36,6 @@ def renaming_plan(branch: Unit, name: str, units: UnitFinder, *, on: date) -> di
         "new": {"name": name, "short_name": branch.short_name if is_taken else short_name},
         "since": max(on, states_of(branch)[0].since).isoformat(),
         "parent": parent.short_name,
-        "has_groups": any(unit.parent_id == branch.id for unit in units.by_id.values()),
     }
 
 
@@ -49,7 +48,6 @@ def renaming_sentences(outcomes: Sequence[RowOutcome]) -> list[str]:
     return [
         f"“{plan['old']['name']}”从{day(date.fromisoformat(plan['since']))}起改名为“{plan['new']['name']}”，"
         f"简称“{plan['new']['short_name']}”，上级仍是{plan['parent']}。"
-        f"{GROUPS_KEEP_NAMES if plan.get('has_groups') else ''}"
         for plan in _distinct(outcome.plan["renames"] for outcome in outcomes if "renames" in outcome.plan)
     ]
 
@@ -88,26 +86,27 @@ def why_not_restore_names(traces: Sequence[dict[str, Any]]) -> list[str]:
 
 
 def restore_names(traces: Sequence[dict[str, Any]], confirmed: Confirmed) -> None:
-    """Give the branches their old names back, also for the days since the change."""
+    """Give the branches and their 党小组 their old names back, also for the days since the change."""
     renamed = _renamed(traces)
     for branch, plan in renamed:
+        new_names = {group: group.name for group in groups_below(branch)} | {branch: plan["new"]["name"]}
         _set_names(branch, plan["old"], since=None, confirmed=confirmed)
-        _remove_from_history(branch, plan)
+        for unit, new_name in new_names.items():
+            _remove_from_history(unit, new_name, date.fromisoformat(plan["since"]))
     if renamed:
         follow_tree(confirmed.by)
 
 
-def _remove_from_history(branch: Unit, plan: dict[str, Any]) -> None:
-    """Erase an undone renaming from the history of a branch, which already has its old names back.
+def _remove_from_history(unit: Unit, new_name: str, since: date) -> None:
+    """Erase an undone renaming from the history of a unit, which already has its old names back.
 
     The states since the renaming get the old names. The renaming's own state is deleted if it equals the one before.
     """
-    since = date.fromisoformat(plan["since"])
-    states = states_of(branch)
+    states = states_of(unit)
     for state in states:
-        if state.since >= since and state.name == plan["new"]["name"]:
-            state.name = branch.name
-            state.short_name = branch.short_name
+        if state.since >= since and state.name == new_name:
+            state.name = unit.name
+            state.short_name = unit.short_name
     for state, earlier in pairwise(states):
         if state.since == since and _content_of_state(state) == _content_of_state(earlier):
             db.session.delete(state)

@@ -9,11 +9,10 @@ from dataclasses import replace
 from xiqiao.imports.cells import readers as cells
 from xiqiao.imports.cells.columns import HIGHER_KEY, Column, also
 from xiqiao.imports.tables.rows import Row
-from xiqiao.organisation.importing.derived_facts import GENERIC_NAME
 from xiqiao.organisation.listed_units import ListedUnits, names_in
 from xiqiao.organisation.models import VILLAGES, Unit, ids_above
 from xiqiao.organisation.town_names import LEVELS
-from xiqiao.organisation.unit_names import FORM_ENDING, PARTY_PREFIX, Fits, FoundUnits, without_council
+from xiqiao.organisation.unit_names import FORM_ENDING, GENERIC_NAME, PARTY_PREFIX, Fits, FoundUnits, without_council
 
 HIGHER_COLUMN = Column(
     HIGHER_KEY,
