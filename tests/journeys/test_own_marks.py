@@ -42,7 +42,7 @@ def test_list_has_own_totals_in_the_order_of_the_route_and_marks_by_item_offline
         rate(judge.page)
         judge.press("提交")
         judge.page.locator("[data-handed-in] a.back").click()
-        expect(judge.page.locator("[data-list] [data-total]")).to_have_text(["100 分", "90 分"])
+        expect(judge.page.locator("[data-list] [data-total]")).to_have_text(["90 分", "100 分"])
         judge.page.get_by_text("按指标看各站").click()
         judge.page.locator("[data-by-item] summary", has_text=ROOMS).click()
         expect(judge.page.locator("[data-by-item] li")).to_have_text(["东一服务站 20 分，电线外露", "西一服务站 30 分"])

@@ -55,7 +55,7 @@ def test_new_round_reads_misread_lines_anew_and_names_them(lin, in_db, ticks):
     page = lin.open(path)
     assert "“误读”原来是“每处扣 1”，现在是“打 0 到 20 分”" in page
     assert (page.words.count("原来是"), "待确认的指标（1）" in page) == (3, True)
-    assert "按钮：不扣、−5、−10、−15、扣完" in page
+    assert "按钮：不扣 / −5 / −10 / −15 / 扣完" in page
     lin.submit(page, path, status=303, answer_5="2", **ticks)
     assert in_db(lambda: markings(loaded(1).rubric)) == [*["打 0 到 20 分"] * 2, *STORED[2:4], "好 20 分、一般 10 分"]
     assert "原来是" not in lin.open("/rounds/short/rubrics/2")

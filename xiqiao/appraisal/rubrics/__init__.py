@@ -5,5 +5,6 @@
 3. In `forms`, the office answers questions, corrects lines and says who scores each (`roles`). `contradictions` warns.
 4. `versions` checks the lines, scales their weights to 100, and stores them (`models`).
 
-Later, `entries` turns a judge's input into points, and `parts` names the lines in results.
+A new round reads a stored table again (`rereading`). Later, `entries` turns a judge's input into points,
+and `parts` names the lines in results.
 """
