@@ -29,6 +29,8 @@ from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.db import db
 from xiqiao.core.lookups import with_key
 from xiqiao.jobs.worker import run_next_job
+from xiqiao.members.facts import FactKind
+from xiqiao.members.models import Fact
 from xiqiao.organisation.models import Ending
 from xiqiao.resources.models import Lecturer, Route, Stop
 
@@ -200,6 +202,11 @@ def hush():
         update(Event).values(wants_reply=False, audience=Audience.INVITED, capacity=None, lecturer_id=None)
     )
     db.session.commit()
+
+
+def bring_home():
+    """Let no member of the cast be away (外出流动), so that everybody is reminded, and ticked by 全选."""
+    db.session.execute(delete(Fact).filter_by(kind=FactKind.AWAY))
 
 
 def run_jobs():

@@ -5,7 +5,7 @@ from datetime import timedelta
 from playwright.sync_api import expect
 
 from tests.calendar.answers import excuse
-from tests.calendar.helpers import at, loaded, published
+from tests.calendar.helpers import at, bring_home, loaded, published
 from tests.journeys.hands import type_chinese
 from tests.members.people import enrol
 from tests.support.actions import cancel_event
@@ -77,6 +77,7 @@ def test_arrivals_of_a_branch_of_thirty_are_recorded_in_three_taps(walker, house
     with house.app.app_context():
         for given_name in "甲乙丙丁戊己庚辛壬癸子丑寅卯辰巳午未申酉":
             enrol(f"陆{given_name}", short="东一")
+        bring_home()
         event = published("东一", today(), starts="0:00", ends="23:59", wants_reply=True)
         excuse(event, "何炳坤", "去医院复查", is_copied=True)
         excuse(event, "郭美玲", "在深圳上班", is_copied=True)

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 from sqlalchemy import select
 
-from tests.calendar.helpers import hush, publish_topic, published
+from tests.calendar.helpers import bring_home, hush, publish_topic, published
 from tests.journeys.gateway_phone import phone_behind_gateway
 from tests.journeys.quick_taps import assert_same_as_reload
 from tests.members.people import enrol
@@ -177,6 +177,7 @@ def test_clerk_sees_who_is_missing_and_copies_the_reminder_from_the_notice(phone
 
 def test_branch_of_twenty_with_six_users_of_the_link_gets_a_complete_list_on_the_clerks_phone(phone):
     with phone.house.app.test_request_context():
+        bring_home()
         set_rule(REPLIES_BY_CLERK_CARD, True)
         for given_name in ["志强", "美琼", "伟雄", "彩霞", "振邦", "雪", "淑芬", "国华", "少芳", "锦添", "杏", "炳"]:
             if len(card_holders(unit("东一"))) < 20:
@@ -236,3 +237,19 @@ def test_long_themes_leave_the_reply_on_the_first_screen(phone):
     phone.press("我是李丽华，记住我")
     phone.sees("已记住李丽华")
     assert bottom_of_button(link) < 600
+
+
+@pytest.mark.parametrize(("name", "online"), [("李丽华", ""), ("黄国权", "腾讯会议")])
+def test_card_has_the_next_meeting_and_the_button_to_remember_on_its_first_screen(phone, name, online):
+    with phone.house.app.test_request_context():
+        hush()
+        publish_topic(soon(9), "走访慰问老党员")
+        published(day=soon(-9), title="主题党日", content="重温入党誓词，学习党章第一章。")
+        published(day=soon(9), title="主题党日", wants_reply=True, place_words="东一经济社党群服务站", online=online)
+        url = issue_card(member(name), by=account("lin"), at=now()).url
+        db.session.commit()
+    phone.page.set_viewport_size({"width": 360, "height": 640})
+    phone.open(url).step("card")
+    expect(phone.page.locator(".large")).to_have_count(1)
+    box = phone.page.get_by_role("button", name="记住我").bounding_box()
+    assert box["y"] + box["height"] <= 640

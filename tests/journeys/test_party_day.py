@@ -1,6 +1,6 @@
 """A branch of 30 on a phone with large letters, from the notice to the attendance in the record."""
 
-from tests.calendar.helpers import loaded, published
+from tests.calendar.helpers import bring_home, loaded, published
 from tests.members.people import enrol
 from tests.support.cast import unit
 from tests.support.days import ago, soon
@@ -10,6 +10,7 @@ from xiqiao.core.db import db
 
 def test_arrivals_at_an_event_are_copied_to_the_attendance_of_its_meeting_record(walker, house):
     with house.app.app_context():
+        bring_home()
         coming, past = (published("东一", day, title="主题党日", wants_reply=True).id for day in (soon(9), ago(1)))
         for letter in "一二三四五六七八九十甲乙丙丁戊己庚辛壬癸"[: 30 - len(expected_people(loaded(past)))]:
             enrol(f"陈家{letter}", short=unit("东一").short_name)
