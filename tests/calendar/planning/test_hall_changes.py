@@ -92,7 +92,7 @@ def test_dashboard_asks_for_the_place_of_a_near_event_that_has_none(series, hall
         assert todo("feng", "地点待定") == []
         close_today(hall)
         assert [line[2] for line in todo("feng", "地点待定：每月主题党日")] == [
-            f"/calendar/events/{event.id}/edit#place_words"
+            f"/calendar/events/{event.id}/edit?place=y#place_words"
         ]
 
 

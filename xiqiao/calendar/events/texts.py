@@ -10,6 +10,7 @@ from xiqiao.calendar.models import Audience, Event, Part, Whose
 from xiqiao.core.clock import local
 from xiqiao.core.descriptions import labels_of
 from xiqiao.organisation.town_names import TownNames
+from xiqiao.organisation.village_branches import units_text
 
 #: Labels of the fields of a plan that are columns of the event.
 COLUMN_LABELS = labels_of(Event, Plan)
@@ -23,7 +24,7 @@ def texts_of(event: Event) -> dict[str, str]:
     return texts | {
         "time": event_time_text(event),
         "kinds": "、".join(kind.name for kind in event.kinds),
-        "holders": "、".join(sorted(unit.short_name for unit in event.units_as(Part.HOLDER))),
+        "holders": units_text(sorted(event.units_as(Part.HOLDER), key=lambda unit: unit.short_name), event.day),
         "audience": audience_text(event),
     }
 
@@ -36,7 +37,7 @@ def audience_text(event: Event) -> str:
     if not units:
         return event.guest
     town = next((unit for unit in units if unit.parent_id is None), None)
-    names = TownNames(town.short_name).wording("全镇") if town else "、".join(unit.short_name for unit in units)
+    names = TownNames(town.short_name).wording("全镇") if town else units_text(units, event.day)
     if event.audience is Audience.OPEN:
         return f"自愿报名（{names}）"
     return f"{names}{'支委会委员' if event.whose is Whose.COMMITTEE else '党员'}"
