@@ -38,7 +38,7 @@ def test_joint_record_asks_which_branch_the_chair_of_the_pasted_minutes_belongs_
         chair_id = enrol("陈志华", short="东一", birth="1950-03").id
         enrol("陈志华", short="东二", birth="1980-09")
     wen = Clerk(visitor("wen"), f"/meetings/new?unit={in_db(lambda: unit('东一').id)}").tick("主题党日").tick("东二")
-    wen.press("开始记录", text="地点：祠堂\n主持人：陈志华", day="昨天").press("都对")
+    wen.press("开始记录", text="地点：祠堂\n主持人：陈志华", day="昨天").open("/meetings/1/minutes").press("都对")
     assert in_db(lambda: loaded(1).chair_name) == ""
     wen.press("陈志华 东一的党员")
     wen.open("/meetings/2/minutes").press("陈志华（东一）")
@@ -74,7 +74,7 @@ def test_chair_and_recorder_are_offered_in_their_own_branch_unless_they_may_be_o
 
 def begun_with(visitor, in_db, text, *guests):
     wen = Clerk(visitor("wen"), f"/meetings/new?unit={in_db(lambda: unit('东一').id)}").tick("主题党日", *guests)
-    return wen.press("开始记录", text=text, day="昨天")
+    return wen.press("开始记录", text=text, day="昨天").open("/meetings/1/minutes")
 
 
 @pytest.mark.parametrize(
