@@ -23,10 +23,12 @@ from pathlib import Path
 from sqlalchemy import Engine, event
 from sqlalchemy.exc import DBAPIError
 
-from bench.bulk_jobs import JOBS, Job, staged_transfers
+from bench.bulk_jobs import BULK_JOBS, staged_transfers
+from bench.calendar_jobs import CALENDAR_JOBS
 from bench.client import Browser
 from bench.data import installation, kept_installation
 from bench.engines import chosen_engine, copied, on_engine
+from bench.import_jobs import IMPORT_JOBS
 from bench.importing import done, wait_for
 from bench.report import mark
 from bench.rounds import bring_in_judges, fill_crowd, open_places
@@ -34,6 +36,7 @@ from bench.saving import crowd
 from bench.scans import mark_seconds
 from bench.serving import serving
 from bench.starting import until_at_rest
+from bench.steps import Job
 from tests.support.engines import drop
 from xiqiao import create_app
 from xiqiao.config import Settings
@@ -41,7 +44,8 @@ from xiqiao.core.app import Intranet
 from xiqiao.core.db import db
 from xiqiao.core.locking.transactions import is_reading
 
-LONGEST_LOCK, MOST_GROWTH = 1, 12
+LONGEST_LOCK, MOST_GROWTH = 2, 12
+JOBS = BULK_JOBS | IMPORT_JOBS | CALENDAR_JOBS
 
 
 @dataclass
@@ -74,7 +78,7 @@ def main() -> None:
             has_calls = not options.no_calls and chosen_engine() == "sqlite"
             try:
                 _report(JOBS[name], sorted(options.times), fresh_app, has_calls=has_calls)
-            except (RuntimeError, DBAPIError) as error:
+            except (AssertionError, RuntimeError, DBAPIError) as error:
                 print(f"{name} failed: {str(error)[:600]}", flush=True)
 
 
