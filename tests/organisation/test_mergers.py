@@ -90,7 +90,7 @@ def test_merger_moves_members_and_subunits_to_the_successor_on_the_next_day(offi
     for began_on in (date(2021, 3, 2), date(2026, 3, 2), ago(-9)):
         elect(old, began_on)
     past_days = {"since": date(2025, 1, 1), "until": date(2025, 12, 31), "reason": "x", "by": None, "at": now()}
-    grants = [give_grant(person("gu"), role, old, **past_days) for role in (Role.MEMBER, Role.SECRETARY)]
+    grants = [give_grant(person("gu"), role, old, **past_days) for role in (Role.RECORDER, Role.SECRETARY)]
     namesake = group_of(joint)
     assert_refused("联合一还没有成立", end, old, joint, ago(2))
     assert_refused("联合一下面已有“第一小组”", end, old, joint, ago(1))
