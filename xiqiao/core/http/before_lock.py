@@ -36,11 +36,6 @@ def only_reads(when: Callable[[], bool]) -> Callable[[_View], _View]:
     return mark
 
 
-def is_longer(field: str, longest: int) -> bool:
-    """Return whether the form will refuse this pasted text for its length."""
-    return len(clean_text(request.form.get(field, ""))) > longest
-
-
 def _ask_view(name: str, default: Any) -> Any:
     mark = getattr(current_app.view_functions.get(request.endpoint or ""), name, None)
     return mark() if mark else default
