@@ -154,12 +154,12 @@ def confirmed(office: Browser, content: bytes, others: Others) -> tuple[str, dic
         sent = office.upload("/imports/members/new", content, "名册.xlsx", day="2026-1-1")
         batch = done(sent).headers["location"]
     with others.during(steps, "staged"):
-        seal = wait_for(office, batch)
+        seen = wait_for(office, batch)
     with others.during(steps, "compared"):
-        done(office.post(f"{batch}/answers", **seal))
-        seal = wait_for(office, batch)
+        done(office.post(f"{batch}/answers", **seen))
+        seen = wait_for(office, batch)
     with others.during(steps, "confirmed"):
-        done(office.post(f"{batch}/confirm", **seal))
+        done(office.post(f"{batch}/confirm", **seen))
     return batch, steps
 
 

@@ -124,7 +124,7 @@ def test_whole_list_with_a_later_draft_is_printed_but_not_published(visitor, rep
     assert loaded(later_id).state is EventState.PUBLISHED
 
 
-def test_act_without_its_seal_is_refused_once_and_keeps_the_reason(visitor):
+def test_act_without_its_fingerprint_is_refused_once_and_keeps_the_reason(visitor):
     feng, event_id = visitor("feng"), published(day=DAY).id
     path = feng.fill_in(LIST, act="cancel", chosen=event_id).location
     refusal = feng.fill_in(path, status=422, why="别的", reason="修路", seen=None)
@@ -134,7 +134,7 @@ def test_act_without_its_seal_is_refused_once_and_keeps_the_reason(visitor):
     feng.submit(refusal, path, status=303)
 
 
-def test_ticked_draft_is_not_published_without_its_seal(visitor):
+def test_ticked_draft_is_not_published_without_its_fingerprint(visitor):
     event_id = draft_id()
     visitor("feng").fill_in(LIST, status=409, act="publish", chosen=event_id, **{f"seen-{event_id}": None})
     assert loaded(event_id).state is EventState.DRAFT

@@ -253,22 +253,22 @@ def set_limits() -> None:
 
 
 def answer(request: dict[str, Any]) -> dict[str, str]:
-    """Return the filled template in Base64 under "content", or the sentence of a refusal under "fault"."""
+    """Return the filled template in Base64 under "content", or the sentence of a refusal under "error"."""
     try:
         content = fill(
             base64.b64decode(request["template"]), request["fields"], values=request["values"], mark=request["mark"]
         )
         return {"content": base64.b64encode(content).decode()}
     except TemplateRefused as error:
-        return {"fault": str(error)}
+        return {"error": str(error)}
     except TemplateSyntaxError as error:
-        return {"fault": f"模板的写法有误{_location_text(error)}。请检查括号是否成对，循环、条件是否都写了结束。"}
+        return {"error": f"模板的写法有误{_location_text(error)}。请检查括号是否成对，循环、条件是否都写了结束。"}
     except TemplateError:
-        return {"fault": "模板里有不支持的写法，只能用列出的字段、循环和条件。"}
+        return {"error": "模板里有不支持的写法，只能用列出的字段、循环和条件。"}
     except MemoryError:
-        return {"fault": TOO_LARGE}
+        return {"error": TOO_LARGE}
     except Exception:  # the libraries raise undocumented errors for broken documents
-        return {"fault": "模板已损坏，打不开。请在 Word 或 WPS 里打开后另存为 .docx 再传。"}
+        return {"error": "模板已损坏，打不开。请在 Word 或 WPS 里打开后另存为 .docx 再传。"}
 
 
 def main() -> None:

@@ -41,8 +41,8 @@ def _render(content: bytes) -> list[bytes]:
         raise RuleBroken("用时太长。请稍后再试，或者少扫描几页。") from None
     except ValueError:  # the process crashed or hit a limit, and wrote no JSON
         raise RuleBroken("服务器上的分页程序没有运行成功。请改传照片，或者告诉系统管理员。") from None
-    if "fault" in answer:
-        raise RuleBroken(answer["fault"])
+    if "error" in answer:
+        raise RuleBroken(answer["error"])
     return [base64.b64decode(page) for page in answer["pages"]]
 
 

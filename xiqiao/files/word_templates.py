@@ -166,8 +166,8 @@ def fill(template: bytes, fields: Fields, values: dict[str, Any], mark: str = ""
         raise RuleBroken("模板太复杂，填写时间过长。请简化后再传。", "file") from None
     except ValueError:  # the process hit a limit and wrote no JSON
         raise RuleBroken("模板太复杂，填写时超出限制。请简化后再传。", "file") from None
-    if "fault" in answer:
-        raise RuleBroken(answer["fault"], "file")
+    if "error" in answer:
+        raise RuleBroken(answer["error"], "file")
     return base64.b64decode(answer["content"])
 
 

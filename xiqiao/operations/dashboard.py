@@ -27,7 +27,7 @@ _OFFICE_LABELS = {
     LOST_ATTACHMENTS: "附件损坏或丢失",
     "证书": "证书将到期、已到期或读不出",
 }
-#: Subjects of the errors which show that somebody has changed the database by hand.
+#: Subjects of the problems which show that somebody has changed the database by hand.
 _TAMPERING = ("日志保护", "审计链", "会议定稿", "定稿件")
 _LONGEST_RECORDS_TEXT = 80
 _ERRORS = select(NightProblem).where(NightProblem.subject != RESTORED)
@@ -63,7 +63,7 @@ def _auditor_items(_person: Person) -> Iterator[TodoItem]:
 
 
 def _office_items(_person: Person) -> Iterator[TodoItem]:
-    """Yield one item for all errors of the night, since a town's administrators may never sign in."""
+    """Yield one item for all problems that the night found, since a town's administrators may never sign in."""
     errors = {error.subject: error.sentence for error in db.session.scalars(_ERRORS)}
     labels = "、".join(dict.fromkeys(label for subject, label in _OFFICE_LABELS.items() if subject in errors))
     steps = []

@@ -58,7 +58,7 @@ def test_clerk_can_submit_after_her_own_change_in_another_tab(visitor, in_db):
 
 
 @pytest.mark.parametrize(("page", "action", "act"), [("/stations/1", MOVE, "review"), ("/rounds/1", MOVE_MANY, "pass")])
-def test_review_without_its_seal_is_refused_and_keeps_the_opinion(visitor, in_db, page, action, act):
+def test_review_without_its_fingerprint_is_refused_and_keeps_the_opinion(visitor, in_db, page, action, act):
     in_db(lambda: applying("东一", "东二", state=APPLIED))
     refusal = visitor("liang").fill_in(page, action, status=422, act=act, opinion="材料齐全", seen=None)
     assert "打开页面之后" in refusal

@@ -163,7 +163,7 @@ def test_text_recovery_after_an_error_keeps_long_values_but_no_secrets(app):
 
 def test_text_recovery_after_an_error_omits_hidden_stamps(app):
     sent = {"hours": "2031-12-05T01:00:00+00:00/2031-12-05T03:00:00+00:00", "opening_hours": LONG}
-    sent |= {"shown": f"5/12/{sent['hours']}", "seal": "3f" * 32, "seen-7": "1:a " * 20, "month_warning": LONG}
+    sent |= {"shown": f"5/12/{sent['hours']}", "seen-7": "1:a " * 20, "month_warning": LONG}
     sent["address"] = "https://example.cn/" + "a" * 40
     with app.test_request_context("/session/keep", method="POST", data=sent):
         assert kept_texts() == [LONG, sent["address"]]

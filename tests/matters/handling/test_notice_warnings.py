@@ -50,7 +50,7 @@ def test_pages_warn_of_a_notice_in_any_wording_and_keep_its_text(visitor, in_db)
         assert "步骤齐全" not in page
 
 
-def test_notice_without_its_seal_is_refused_once_and_keeps_the_typed_values(visitor, in_db):
+def test_notice_without_its_fingerprint_is_refused_once_and_keeps_the_typed_values(visitor, in_db):
     with in_db:
         matter = decided()
         path, action = f"/matters/{matter.id}", f"/matters/{matter.id}/steps/{next_step(matter.steps).id}"

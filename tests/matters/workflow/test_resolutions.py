@@ -111,7 +111,7 @@ def test_resolution_is_proposed_and_its_correction_warns_until_the_step_is_enter
     assert in_db(lambda: (notice(load(key)), notice_warning(load(key)))) == ([CUT, "党员大会审议：22万"], "")
 
 
-def test_vote_without_its_seal_is_refused_once_and_keeps_the_text(visitor, in_db):
+def test_vote_without_its_fingerprint_is_refused_once_and_keeps_the_text(visitor, in_db):
     key, wen = in_db(lambda: with_record()[0].id), visitor("wen")
     action = step_url(in_db, key)
     page = wen.fill_in(f"/matters/{key}", action, status=409, text="不超过20万", seen=None)

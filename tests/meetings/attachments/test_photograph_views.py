@@ -125,7 +125,7 @@ def test_caption_can_be_changed_and_emptied_after_lost_responses(feng):
         assert captions_seen_by(feng) == [caption]
 
 
-def test_caption_without_its_seal_is_refused_with_the_typed_text(feng):
+def test_caption_without_its_fingerprint_is_refused_with_the_typed_text(feng):
     add(feng, "red")
     assert "您改的“合影”没有保存" in feng.fill_in(MINUTES, WORDS, status=409, **{"words-1": "合影", "shown-1": None})
     assert captions_seen_by(feng) == [""]

@@ -28,7 +28,7 @@ from xiqiao.appraisal.shared_marks.system_figures import (
     figures_fingerprint,
     outdated_figures,
 )
-from xiqiao.appraisal.sign_offs.actions import form_seal, step_blockers, step_to_sign, waiting_sign_off
+from xiqiao.appraisal.sign_offs.actions import signing_fingerprint, step_blockers, step_to_sign, waiting_sign_off
 from xiqiao.appraisal.sign_offs.blockers import Blocker
 from xiqiao.appraisal.sign_offs.signed_lists import changes_since_signing, has_outdated_signature
 from xiqiao.appraisal.stations.names import distinct_names
@@ -93,7 +93,7 @@ def next_step(round_: Round, to_review: Sequence[Station]) -> DueStep:
 
 
 def _ready_step(round_: Round) -> DueStep:
-    """Return the step that begins the next stage once nothing blocks it, with any button to repair the panel first."""
+    """Return the step that begins the next stage once nothing blocks it, with any button to fill the panel first."""
     text, label = READY[round_.next_stage]
     if round_.switches.applies and (places := places_to_enter(round_)):
         text = f"{town_wording(text)}。{first_five(distinct_names(places).values())}还没有申报，结束以后不能再报"
@@ -187,7 +187,7 @@ def _confirmation_step(round_: Round, stage_to_sign: Stage, sign_off: SignOff) -
     if not may("confirm_results", round_) or sign_off.prepared_by_id == require_user().id:
         return DueStep(text)
     label = f"核对无误，进入“{stage_to_sign.label}”"
-    values = {"sign_off": sign_off.id, "version": round_.version, "seal": form_seal(round_)}
+    values = {"sign_off": sign_off.id, "version": round_.version, "seen": signing_fingerprint(round_)}
     return DueStep(text, [act_on(round_, label, endpoint="signed_list.confirm", **values)])
 
 

@@ -1,39 +1,38 @@
-"""Forms of the review meeting: sealed forms for signatures, and an ordinary one for the votes on a tie."""
+"""Forms of the review meeting: those for signatures, and one for the votes on a tie."""
 
 from collections.abc import Callable
 from typing import Any
 
-from wtforms import StringField
-from wtforms.widgets import HiddenInput
+from wtforms import HiddenField
 
 from xiqiao.appraisal.forms import minute_field
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.ties import TiedGroup
-from xiqiao.appraisal.sign_offs.actions import form_seal
+from xiqiao.appraisal.sign_offs.actions import signing_fingerprint
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.fields import DayField, not_blank, number_field, text_field
 from xiqiao.core.forms import Form
 
 
-class SealedForm(Form):
+class SigningForm(Form):
     """Form that is refused if results, stars or signatures changed after its page was rendered."""
 
-    seal = StringField(widget=HiddenInput())
+    seen = HiddenField()
 
     def accepts_unchanged(self, round_: Round, action: Callable[[], Any]) -> bool:
-        """Like `validate_and_run`, but refuse a stale seal first. The page then shows the current state and seal."""
+        """Like `validate_and_run`, but refuse an outdated page first. The refused page shows the present state."""
 
         def act_if_unchanged() -> Any:
-            if self.seal.data != form_seal(round_):
+            if self.seen.data != signing_fingerprint(round_):
                 raise RuleBroken("这一页打开以后，结果、星级或者会签又有变动。请核对现在的内容，再登记。")
             return action()
 
         is_done = self.validate_and_run(act_if_unchanged)
-        self.seal.data = form_seal(round_)
+        self.seen.data = signing_fingerprint(round_)
         return is_done
 
 
-class SignOffForm(SealedForm):
+class SignOffForm(SigningForm):
     """Form for the first signature of a 会签, which cites a meeting and its minutes."""
 
     minute = minute_field("会议纪要编号")

@@ -6,7 +6,6 @@ from typing import Any, TypeVar
 from flask import current_app, request
 
 from xiqiao.core.exceptions import RuleBroken
-from xiqiao.core.fields import clean_text
 
 _View = TypeVar("_View", bound=Callable[..., Any])
 #: Limit of each list of a view that states no other.
