@@ -80,8 +80,11 @@ def _move_to_postgresql(path: Path) -> None:
             for table in tables:
                 old_table = old_schema.tables[table.name]
                 rows = source.execute(select(old_table).order_by(*old_table.primary_key)).mappings().all()
-                if rows:
-                    target.execute(table.insert(), [{name: _in_utc(row[name]) for name in row} for row in rows])
+                values = [{name: _in_utc(row[name]) for name in row} for row in rows]
+                if values and table.name == "matter":  # a report may refer to a later one, so all go in at once
+                    target.execute(table.insert().values(values))
+                elif values:
+                    target.execute(table.insert(), values)
                 if (key := table.autoincrement_column) is not None:
                     sequence = func.pg_get_serial_sequence(table.name, key.name)
                     target.execute(select(func.setval(sequence, func.max(key))))

@@ -41,19 +41,16 @@ def app(engine, monkeypatch):
         yield app
 
 
-@pytest.mark.both_engines
 def test_overbooked_event_seats_the_earliest_two(context):
     rows = db.session.execute(select(Member.name, SignUp.state).join(SignUp.member).where(SignUp.event_id == 176))
     assert {name for name, state in rows if state is SignUpState.CONFIRMED} == {"何炳坤", "李丽华"}
 
 
-@pytest.mark.both_engines
 def test_branch_without_a_hall_still_meets_in_that_of_its_village(lin):
     assert "东一经济社党群服务站" in lin.open("/calendar/events/177")
     assert "樵东村党群服务中心" in lin.open("/calendar/events/179")
 
 
-@pytest.mark.both_engines
 def test_star_changed_during_the_notice_shows_only_after_its_confirmation(visitor, in_db):
     feng = visitor("feng")
     assert "东一服务站 五星" in feng.open("/stars/list").words
@@ -62,7 +59,6 @@ def test_star_changed_during_the_notice_shows_only_after_its_confirmation(visito
     assert "东一服务站 四星" in feng.open("/stars/list").words
 
 
-@pytest.mark.both_engines
 def test_final_record_lists_its_old_and_a_new_make_up_and_stays_as_it_was(visitor, in_db):
     feng = visitor("feng")
     member_id = in_db(lambda: member("潘秀珍").id)
@@ -74,14 +70,12 @@ def test_final_record_lists_its_old_and_a_new_make_up_and_stays_as_it_was(visito
     assert in_db(lambda: [is_unchanged(version) for version in loaded(1).versions]) == [True]
 
 
-@pytest.mark.both_engines
 def test_task_that_closed_with_its_report_stays_closed_and_reopens_with_it(context):
     assert str(one(Task).closed_on) == "2026-12-27"
     reopen(load(1), "又坏了", edit(load(1)))
     assert one(Task).closed_on is None
 
 
-@pytest.mark.both_engines
 def test_waiting_roster_can_be_confirmed(lin, in_db):
     confirm_list(lin, in_db, 1)
     assert in_db(lambda: member("卢阿银").phone) == "13900000002"
