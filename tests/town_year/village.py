@@ -137,4 +137,4 @@ def arrange_common_day(organiser):
     invite_all(organiser)
     organiser.click("都一起办")
     notice = organiser.copy("复制通知")
-    assert all(branch in notice for branch in BRANCHES)
+    assert ("参加人员：荷塘村各支部党员" in notice, any(branch in notice for branch in BRANCHES[1:])) == (True, False)
