@@ -108,6 +108,18 @@ def test_open_report_stays_open_when_its_project_is_finished(context):
     assert closed(matter).state is MatterState.DONE
 
 
+@pytest.mark.parametrize("duplicate", [0, 1])
+def test_group_with_two_candidates_follows_the_one_that_is_not_rejected(context, duplicate):
+    first, second = report("山塘渗漏"), report("塘基冒水")
+    project_ids = [proposed(matter).id for matter in (first, second)]
+    joined(load(first.id), load(second.id))
+    closed(second)
+    dropped(load(project_ids.pop(duplicate)))
+    assert load(second.id).project_id == project_ids[0]
+    finished(load(project_ids[0]))
+    assert load(second.id).state is MatterState.DONE
+
+
 def test_note_of_a_visit_says_that_the_project_was_rejected(context):
     note, matter = heard(), closed(report("码头台阶塌陷"))
     matter.origin, matter.origin_id = MatterOrigin.VISIT, note.id
