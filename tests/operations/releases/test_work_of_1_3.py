@@ -76,5 +76,5 @@ def test_published_party_day_keeps_its_answers_and_takes_new_ones(visitor):
     clerk = visitor("feng")
     clerk.fill_in(PARTY_DAY, f"{PARTY_DAY}/reply", answer="attend")
     words = clerk.open(f"{PARTY_DAY}/replies").words
-    for row in ("2 参加 1 请假 7 未回复", "何炳坤 参加", "冯月好 参加", "麦小苗 请假（值班）"):
+    for row in ("2 参加 1 请假 6 未回复 1 外出", "何炳坤 参加", "冯月好 参加", "麦小苗 请假（值班）"):
         assert row in words

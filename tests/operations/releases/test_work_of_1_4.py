@@ -55,7 +55,7 @@ def test_notice_still_lists_the_branchs_answers_without_their_reasons(visitor, i
     notice = phone.open("/p/" + in_db(lambda: db.session.get_one(Event, PARTY_DAY).uid))
     assert [words in notice for words in ("何炳坤", "麦小苗", "值班")] == [True, True, False]
     words = visitor("feng").open(f"/calendar/events/{PARTY_DAY}/replies").words
-    for row in ("2 参加 1 请假 7 未回复", "何炳坤 参加", "麦小苗 请假（值班）"):
+    for row in ("2 参加 1 请假 6 未回复 1 外出", "何炳坤 参加", "麦小苗 请假（值班）"):
         assert row in words
 
 
