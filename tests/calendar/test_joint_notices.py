@@ -85,6 +85,8 @@ def test_notice_names_all_guests_and_the_new_place_in_one_sentence(visitor):
     for guest in ("东一", "东二"):
         decide(visitor("wen"), path, guest=guest)
     assert "\n变更：东一、东二的主题党日改为联合举行，地点已改为礼堂。\n" in event_text(loaded(joint.id))
+    edit(loaded(joint.id), place_words="书屋")
+    assert "地点已改为书屋。东一、东二的主题党日改为联合举行。\n" in event_text(loaded(joint.id))
 
 
 @pytest.mark.both_engines

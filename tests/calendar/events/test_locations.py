@@ -47,6 +47,15 @@ def test_replaced_typed_place_is_on_no_page(visitor):
     assert [FORMER_PLACE in text for text in told_of(event)] == [True, True, False, False]
 
 
+def test_place_that_an_earlier_release_named_before_an_arrow_is_forgotten_too(context):
+    event = published(place_words=HOME)  # it has come back here, so the upgrade has kept these words
+    sentence = f"{TIME}，地点：{HOME} → {HALL}。"
+    db.session.add(EventChange(event_id=event.id, what=Change.EDITED, sentence=sentence, at=now(), by_name="旧"))
+    db.session.commit()
+    edit(event, place_words="祠堂")
+    assert "招文" not in "".join(told_of(event))
+
+
 def test_choosing_the_hall_that_a_day_has_announces_nothing(repeat):
     series = repeat("樵东村", units=["东一", "东二"], since=soon(7), on=today(), place_words="各支部党群服务站")
     chosen, typed, moved, *_ = events_of(series, "东一")

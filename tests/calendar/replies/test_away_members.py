@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.calendar.answers import answer, replies, states
+from tests.calendar.answers import activity, answer, replies, states
+from tests.calendar.answers import enter as sign_up
 from tests.calendar.helpers import card_path, edit, hush, loaded, published
 from tests.members.people import enter
 from tests.rulebook.rules import set_rule
@@ -80,3 +81,13 @@ def test_online_reply_outlasts_a_pasted_chain_and_becomes_no_sign_up(visitor):
     edit(event, audience=Audience.OPEN)
     assert states(event) == {"何炳坤": "confirmed"}
     assert "活动改成了自愿报名，要来的请报名。" in visitor().open(card_path(AWAY))
+
+
+def test_member_who_is_away_and_signs_up_is_ticked_like_the_others(visitor):
+    event = online_day()
+    answer(event, AWAY, is_online=True)
+    edit(event, audience=Audience.OPEN)
+    sign_up(event, AWAY)
+    for key in (event.id, activity(AWAY).id):
+        page = visitor("feng").open(f"/calendar/events/{key}/arrivals")
+        assert (is_left_out_of_select_all(page, AWAY), "外出" in page) == (False, False)

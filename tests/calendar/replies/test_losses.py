@@ -4,18 +4,21 @@ import pytest
 
 from tests.calendar.answers import activity, answer, enter, excuse, rows, states
 from tests.calendar.helpers import card_path, edit, events_of, hush, loaded, published, put_off
+from tests.members import people
 from tests.support.cast import account, member, person, unit
 from tests.support.days import soon
 from xiqiao.calendar.models import Audience, SignUp
 from xiqiao.calendar.planning.invitations import invitations_of, join
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post
 from xiqiao.members.posts.actions import WHOLE_POSTS, withdraw_post
 
 SIGN_UP_AGAIN = "时间改了，要来的请再报一次名。"
 REPLY_AGAIN = "时间改了，请再回复一次。您原来回复的是参加。"
 UNSEATED = "安排有变，名额给了先报名的人，您是候补。"
+NOT_ONLINE = "安排有变，这次不能线上参加了。"
 EVERYWHERE = dict.fromkeys(("card", "dashboard", "bell", "notice", "event"), 1)
 NOWHERE = dict.fromkeys(EVERYWHERE, 0)
 DAY = soon(40)
@@ -102,10 +105,35 @@ def test_reply_that_a_move_voids_takes_no_seat(counts):
     assert (states(event), counts(SIGN_UP_AGAIN, event)) == ({}, EVERYWHERE)
 
 
-def joined(*, starts, **more):
+def test_reply_that_a_move_back_revives_takes_its_seat(context):
+    event = published(day=soon(3), wants_reply=True)
+    answer(event, "何炳坤")
+    put_off(event, soon(4))
+    edit(event, audience=Audience.OPEN)
+    put_off(event, soon(3))
+    assert states(event) == {"何炳坤": "confirmed"}
+
+
+@pytest.mark.both_engines
+@pytest.mark.parametrize("is_joint", [False, True])
+def test_online_reply_lapses_without_an_online_way(counts, visitor, is_joint):
+    people.enter(member("何炳坤"), FactKind.AWAY, str(today()))
+    if is_joint:
+        event = joined(starts="14:30", is_online=True, wants_reply=True)
+    else:
+        event = published(day=soon(3), wants_reply=True, online="腾讯会议")
+        answer(event, "何炳坤", is_online=True)
+        edit(event, online="")
+    assert counts(NOT_ONLINE, event) == EVERYWHERE
+    assert "何炳坤 外出" in visitor("feng").open(f"/calendar/events/{event.id}/replies").words
+    answer(loaded(event.id), "何炳坤")
+    assert counts(NOT_ONLINE, event) == NOWHERE
+
+
+def joined(*, starts, is_online=False, **more):
     """Let 东一, where 何炳坤 has replied 参加, join a day of 西一."""
-    own = published("东一", DAY, wants_reply=True)
-    answer(own, "何炳坤")
+    own = published("东一", DAY, wants_reply=True, online="腾讯会议" if is_online else "")
+    answer(own, "何炳坤", is_online=is_online)
     guests = {"audience": ["西一", "东一"], "co_holders": [unit("东一")]}
     joint = published("西一", DAY, starts=starts, ends="20:00", **guests, **more)
     invitation = next(row for row in invitations_of(joint) if row.own and row.own.id == own.id)

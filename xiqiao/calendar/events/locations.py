@@ -69,5 +69,5 @@ def _forget_replaced_words(session: Session, *_: object) -> None:
         words = old_words[change.event_id]
         if words in change.sentence and words not in place_names().values():
             # Only where a sentence has its place, since short words may also be part of a unit's name.
-            as_place = f"(?:(?<=[，：])|(?<=→ )|(?<=改[为回])){re.escape(words)}(?=[，；。])"
+            as_place = f"(?:(?<=[，：])|(?<=→ )|(?<=改[为回])){re.escape(words)}(?=[，；。]| →)"
             change.sentence = re.sub(as_place, FORMER_PLACE, change.sentence)
