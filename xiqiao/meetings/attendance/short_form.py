@@ -12,10 +12,10 @@ from xiqiao.meetings.attendance.actions import (
     presence_of_fingerprint,
     read_fingerprints,
 )
-from xiqiao.meetings.attendance.forms import SheetForm, attendance_response, seen_fingerprints, sheet_for
+from xiqiao.meetings.attendance.forms import SheetForm, attendance_state, seen_fingerprints, sheet_for
 from xiqiao.meetings.attendance.models import ATTENDED, AbsenceReason, Attendance, Presence, unmarked
 from xiqiao.meetings.attendance.rolls import event_list
-from xiqiao.meetings.autosave import FormResponse
+from xiqiao.meetings.autosave import FormState
 from xiqiao.meetings.models import Meeting
 
 #: HTML id of the short form.
@@ -67,10 +67,10 @@ def _is_ticked(meeting: Meeting, line: Attendance, presence: Presence | None) ->
     return presence in ATTENDED if _means_present(meeting, line) else presence is Presence.ABSENT
 
 
-def absences_response(meeting: Meeting, *, saved_at: datetime | None = None) -> FormResponse:
-    """Make the response that shows the stored marks. Its form has no people: `roll_ticks` reads them from the roll."""
+def stored_absences_state(meeting: Meeting, *, saved_at: datetime | None = None) -> FormState:
+    """Return the state that shows the stored marks. Its form has no people: `roll_ticks` reads them from the roll."""
     marks = map(mark_of, meeting.attendance)
-    return attendance_response(meeting, ABSENCES_FORM_ID, sheet_for(meeting, ()), marks=marks, saved_at=saved_at)
+    return attendance_state(meeting, ABSENCES_FORM_ID, sheet_for(meeting, ()), marks=marks, saved_at=saved_at)
 
 
 def ticked_sheet(meeting: Meeting) -> SheetForm:
