@@ -1,6 +1,8 @@
 """A member dies or leaves: coming things drop the name, or warn somebody who can change it.
 
 `RELATIONS` is the guard for all features. A new way in which a coming thing names a member gets a function there.
+
+`home/departures.py` lists the remaining references on the member's page.
 """
 
 from typing import NamedTuple

@@ -2,6 +2,11 @@
 
 Each package registers a `TodoSource` for each kind of pending work. Most sources have no item on most dashboards. So
 one statement first asks which of their queries have rows.
+
+List a source in `TODO_SOURCES` of the feature's `dashboard.py`. Address its items to `units_looked_after`, which
+includes lower units without staff; routine work that the office follows on an overview goes to
+`local_units_looked_after`. `folded` merges the lines of many branches. Work over 30 days overdue comes last, so build
+a line of several jobs with `split_by_age` or `with_deadlines`.
 """
 
 import secrets

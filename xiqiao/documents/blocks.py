@@ -2,6 +2,8 @@
 
 A feature describes its papers in these blocks. `templates/papers/_blocks.html` and `documents/word.py` decide
 how they look.
+
+On any other page with a 打印 button, put folds that hold content inside `data-printed-open`.
 """
 
 from collections.abc import Callable, Iterable, Sequence
