@@ -46,7 +46,7 @@ def test_post_titles_are_parsed_in_their_common_spellings():
         "副书记（兼组织委员）": ["deputy_secretary", "organisation_officer"],
     }.items():
         rows = tables_of(PostsImporter, f"支部 姓名 职务|东二 谭永福 {written}").rows
-        assert [row.values["post"] for row in rows] == posts, written
+        assert [row.values["post"] for row in rows if not row.is_skipped] == posts, written
 
 
 def test_row_with_two_posts_and_no_name_gives_an_error_for_each_post(take_in):

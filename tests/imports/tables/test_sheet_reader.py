@@ -1,7 +1,7 @@
 """Rows get their values, findings and questions."""
 
 from tests.imports.books import raw_sheet
-from tests.imports.staged import reading, tables_of
+from tests.imports.staged import finding_text, reading, tables_of
 from xiqiao.calendar.importing.importer import EventsImporter
 from xiqiao.imports.headers.headings import SECTIONS
 from xiqiao.imports.tables.rows import ERROR, NOTE, WARNING, Row, RowFinding
@@ -67,10 +67,10 @@ def test_cell_gets_one_finding_if_it_is_invalid_corrected_or_empty():
 
 
 def test_post_import_skips_non_party_posts_and_names_them_in_a_warning():
-    assert reading(
-        PostsImporter, "单位 姓名 职务|东一 陆金|东一 陆银 村主任|东一 陆铜 村主任|东一 陆铁 团支部书记"
-    ) == [
-        "东一：请核对 村主任、团支部书记没有读入。这里只登记党内职务；是党内职务的，请写成书记、副书记、委员或党小组组长。 skipped",
+    tables = tables_of(PostsImporter, "单位 姓名 职务|东一 陆金|东一 陆银 村主任|东一 陆铜 村主任|东一 陆铁 团支部书记")
+    assert [row.is_skipped for row in tables.rows] == [True] * 3
+    assert [*map(finding_text, tables.findings)] == [
+        "请核对 村主任、团支部书记没有读入。这里只登记党内职务；是党内职务的，请写成书记、副书记、委员或党小组组长。 skipped",
     ]
 
 

@@ -15,8 +15,8 @@ from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action
 from xiqiao.members.importing.elections import ADDITION, ELECTION, SINCE_QUESTION, WHETHER_ELECTION
-from xiqiao.members.models import COMMITTEE, Post
-from xiqiao.members.posts.actions import enter_term
+from xiqiao.members.models import COMMITTEE, Post, PostKind
+from xiqiao.members.posts.actions import enter_term, leave_post, return_to_post, withdraw_term
 from xiqiao.members.posts.holders import posts_held
 from xiqiao.organisation.models import Term
 from xiqiao.organisation.terms import latest_term
@@ -120,7 +120,10 @@ def test_term_that_was_entered_before_the_list_gets_its_committee_and_outlives_t
         ([*NEW, "西九,李丁,委员,2026-12-3"], "任职日期不一样"),
         ([*NEW, "西九,李丁,书记,2026-12-1"], "书记只能有一人"),
         ([*NEW, "西九,沈癸,委员,2026-12-1"], "沈癸的组织关系不在这里"),
+        ([*NEW, "西九,李丁,纪检委圆,2026-12-1"], "第5行（李丁）有问题"),
+        ([*NEW, "西九,郑庚,纪检委圆,2026-12-1"], "不清楚是不是新一届的委员"),
         (NEW[:1], "应设委员会"),
+        (NEW[1:2], "只有个别委员"),
         ([line.replace("2026", "2021") for line in NEW], "应在上一届"),
     ],
 )
@@ -129,6 +132,32 @@ def test_doubtful_unit_is_refused_whole_and_the_others_are_imported(lines, reaso
     assert reason in reasons(batch)
     confirmed(batch)
     assert (committee(), committee("西十")[0]) == (({*OLD}, date(2022, 3, 1)), {"书记蒋壬"})
+
+
+@pytest.mark.parametrize(("answer", "name"), [(ELECTION, "吴己"), (ELECTION, "欧阳无名"), (ADDITION, "李丁")])
+def test_other_title_of_an_officer_or_a_non_member_refuses_nothing(answer, name):
+    batch = listed(*NEW, f"西九,{name},村主任,", answer=answer)
+    assert (len(actions(batch)), reasons(batch)) == (3, "")
+    confirmed(batch)
+    assert "书记吴己" in committee()[0]
+
+
+def test_single_undo_returns_no_post_to_somebody_who_has_moved_since():
+    post = posts_held(unit("西十").id, today())[0]
+    enter_term(unit("西十"), dict.fromkeys(COMMITTEE, ""), began_on=ELECTED_ON, due_on=None, basis="批复", by=None)
+    transfer(member("王辛"), "西一")
+    assert_refused("王辛已经不在西十", return_to_post, post, by=None)
+    assert_refused("王辛已经不在西十", withdraw_term, unit("西十"), str(ELECTED_ON), by=None)
+    leave_post(post, until=date(2026, 11, 29), basis="批复", by=None)
+    withdraw_term(unit("西十"), str(ELECTED_ON), by=None)
+    assert committee("西十") == (set(), date(2022, 3, 1))
+
+
+def test_post_that_was_always_held_from_outside_can_be_restored():
+    post = appoint(member("王辛"), PostKind.DEPUTY_SECRETARY, short="西九")
+    leave_post(post, until=ELECTED_ON, basis="批复", by=None)
+    return_to_post(post, by=None)
+    assert "副书记王辛" in committee()[0]
 
 
 def test_roll_back_is_refused_after_a_later_term():

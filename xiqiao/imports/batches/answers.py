@@ -116,7 +116,8 @@ def read_sheets(batch: Batch, importer: Importer, sheets: Sequence[RawSheet]) ->
         tables.findings.append(RowFinding(NOTE, "各列", sentence=sentence))
     headings = [*tables.headings.values()]
     has_errors = any(finding.level is ERROR for finding in tables.findings)
-    if tables.has_table and not (tables.rows or has_errors or any(heading.is_doubtful for heading in headings)):
+    has_rows = not all(row.is_skipped for row in tables.rows)
+    if tables.has_table and not (has_rows or has_errors or any(heading.is_doubtful for heading in headings)):
         sentence = "表头下面没有可以导入的行。请核对是不是传了空表，或者没有保存。"
         tables.findings.append(RowFinding(WARNING, headings[0].sheet, sentence=sentence, kind=FindingKind.NO_ROWS))
     return tables

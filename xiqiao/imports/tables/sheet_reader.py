@@ -66,7 +66,7 @@ class SheetReader:
         return rows
 
     def _read_rows(self) -> Iterator[Row]:
-        """Yield the data rows with the values from the headings above them. Skip rows that lack a `makes_row` value."""
+        """Yield the data rows with the values from the headings above them. Omit rows whose `makes_row` is empty."""
         table = self.table
         reads_headings = table.headers.answers.get(SECTIONS) != ""
         necessary_keys = [column.key for column in table.columns.values() if column.makes_row]
@@ -84,7 +84,7 @@ class SheetReader:
                 for row_cells in split_row(table, number, cells):
                     row = self._read_row(number, row_cells, is_hidden=is_hidden)
                     # An empty cell gives None. A faulty cell sets no key, so its row is kept and shows the error.
-                    if all(row.values.get(key, "") is not None for key in necessary_keys):
+                    if row.is_skipped or all(row.values.get(key, "") is not None for key in necessary_keys):
                         yield row
 
     def _offer_headings_as_column(self, *, is_read: bool) -> None:
@@ -214,9 +214,12 @@ class SheetReader:
                     table.note(ERROR, str(doubt), index=index, cell=cell, row=row)
             except LeftOut as error:
                 row.values[column.key] = None
-                table.note(WARNING, f"{CELL_NOT_READ}{error}", index=index, cell=cell, row=row)
-                if column.makes_row:  # the row is dropped with its findings, so the sheet gets a note
+                if column.makes_row:  # the preview usually lacks the row, so the sheet gets a note too
+                    faulty_keys.add(column.key)
+                    table.note(ERROR, str(error), index=index, cell=cell, kind=FindingKind.SKIPPED, row=row)
                     self.skipped_texts[str(error)].append(shown_text(cell)[:LONGEST_QUOTE])
+                else:
+                    table.note(WARNING, f"{CELL_NOT_READ}{error}", index=index, cell=cell, row=row)
             except ValueError as error:
                 faulty_keys.add(column.key)
                 table.note(ERROR, str(error), index=index, cell=cell, kind=getattr(error, "kind", ""), row=row)

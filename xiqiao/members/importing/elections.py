@@ -19,6 +19,7 @@ from xiqiao.members.models import COMMITTEE, Member, Post, PostKind
 from xiqiao.members.posts.actions import CommitteeChange, committee_change
 from xiqiao.members.posts.holders import WHOLE_POSTS, posts_to_list
 from xiqiao.members.register.dated_conditions import belongs_to, is_full, is_in_party
+from xiqiao.members.settings import COMMITTEE_LEAST
 from xiqiao.organisation.models import BRANCH_FORMS, Term, Unit
 from xiqiao.organisation.queries import unit_label
 from xiqiao.organisation.settings import COMMITTEE_FROM
@@ -31,6 +32,7 @@ ELECTION = "换届"
 ADDITION = "增补"
 SINCE_QUESTION = question_for_all("任职日期")
 
+_UNKNOWN_POST = "不清楚是不是新一届的委员；不是的，请删去这一行。"
 #: Posts that a branch without a 支委会 has too.
 _HEADS = {PostKind.SECRETARY, PostKind.DEPUTY_SECRETARY}
 
@@ -84,10 +86,12 @@ class Elections:
         if answer != ELECTION:
             return [*map(self._asking, additions)]
         elected = {id(outcome.row): outcome for unit in self.committees for outcome in self._election(unit)}
-        return [
+        outcomes = [
             replace(elected[id(old.row)], target_id=old.target_id) if id(old.row) in elected else old
             for old in additions
         ]
+        bad_rows = {id(bad.row): bad.row for unit in self.committees for bad in self.bad_rows[unit.id]}
+        return outcomes + [conflict(row, _UNKNOWN_POST) for row in bad_rows.values() if row.is_skipped]
 
     def _asking(self, outcome: RowOutcome) -> RowOutcome:
         if outcome.row is None or (outcome.action is Action.CONFLICT and id(outcome.row) not in self.seats):
@@ -95,7 +99,7 @@ class Elections:
         return conflict(outcome.row, "没有说明是换届还是增补。", {WHETHER_ELECTION: [ELECTION, ADDITION]})
 
     def _lacks_officers(self, unit: Unit) -> bool:
-        in_bad_rows = [member for bad in self.bad_rows[unit.id] for member in bad.people]
+        in_bad_rows = [member for bad in self.bad_rows[unit.id] if not bad.row.is_skipped for member in bad.people]
         posts = (post for post in self.posts[unit.id] if post.member not in in_bad_rows)
         return any(not any(seat.confirms(post) for seat in self.committees[unit]) for post in posts)
 
@@ -156,7 +160,11 @@ class Elections:
         for seat in seats:
             if not (unit.is_functional or is_member_of(seat.member, unit) or seat.member in holders):
                 raise RuleBroken(f"{seat.member.name}的组织关系不在这里，请核对。")
-        if {seat.kind for seat in seats} <= _HEADS and _needs_committee(unit, began_on):
+        kinds = {seat.kind for seat in seats}
+        # One 镇党委委员 in the list of a branch is not the town's new committee.
+        if kinds.isdisjoint(_HEADS) and len({seat.member for seat in seats}) < COMMITTEE_LEAST:
+            raise RuleBroken("表里只有个别委员，没有书记。这里也换届的，请列出书记和全部委员。")
+        if kinds <= _HEADS and _needs_committee(unit, began_on):
             raise RuleBroken("这里应设委员会，表里却没有委员。请列出全部委员；只换书记的，按增补导入。")
 
 

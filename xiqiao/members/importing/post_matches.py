@@ -61,6 +61,9 @@ class PostRegister(PeopleRegister):
         """Return the outcomes as 增补, unless the list may be a 换届: then they follow the user's answer."""
         outcomes = list(super().outcomes(rows))
         bad_rows = [self._bad_row(row) for row in rows if self._lacks_seat(row)]
+        seated = {seat.member for seat in self._seats.values()}
+        # A title such as 村主任 means no seat if it is a non-member's, or stands beside a post on a committee.
+        bad_rows = [bad for bad in bad_rows if not bad.row.is_skipped or (bad.people and seated.isdisjoint(bad.people))]
         return Elections(self._seats, bad_rows, self.terms).outcomes(outcomes)
 
     def _lacks_seat(self, row: Row) -> bool:
