@@ -49,6 +49,16 @@ def test_card_quotes_the_passage_and_unfolds_all_decisions_on_a_probationer(cont
         assert "正式党员" not in card.details
 
 
+def test_vote_is_on_the_only_probationer_of_its_passage(context):
+    for topic, name, why_not in (
+        ("一、预备党员转正\n冼子轩宣读申请。钟海燕发言，同意转正。", "冼子轩", ""),
+        ("一、讨论冼子轩和邝晓琳转正\n", "", "没有写明是谁"),
+        ("一、邝晓琳领学党章\n二、讨论冼子轩转正\n", "冼子轩", ""),
+    ):
+        (card,) = proposals_of(topic + TALLY).open
+        assert ({kind.person for kind in card.kinds if kind.is_usual}, card.why_not) == ({name}, why_not), topic
+
+
 def test_card_of_an_applicant_quotes_a_refusal_beside_the_ordinary_decision(context):
     for text in (f"支委会建议暂不接收。大家发了言。{TALLY}，通过", f"{TALLY}。监票人钟海燕。大会决定不予接收"):
         (card,) = proposals_of(f"{ADMITTING}{text}。").open
