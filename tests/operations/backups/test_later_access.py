@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 from flask_migrate import downgrade
-from sqlalchemy import delete, select, text
+from sqlalchemy import delete, select, text, update
 from sqlalchemy.engine import make_url
 
 from tests.accounts.access import disable, end_role, give, grant_of
@@ -364,3 +364,12 @@ def test_merger_in_the_database_of_an_earlier_release_is_undone_with_its_roles(r
         downgrade(directory=str(MIGRATIONS), revision="0137")
     restored(run, backup)
     assert in_db(lambda: has_role("feng"))
+
+
+def test_role_that_an_undo_gave_back_is_named(run, in_db):
+    grant_id = in_db(lambda: grant_of("feng").id)
+    in_db(lambda: end_role("feng"))
+    backup = in_db(create_backup)
+    reopening = update(Grant).filter_by(id=grant_id).values(ended_at=None, ended_reason=None)
+    in_db(lambda: db.session.execute(reopening).rowcount)  # as a withdrawn handover does
+    assert "备份里终止的授权：feng（支部文书）。这些授权后来恢复过" in restored(run, backup)
