@@ -7,7 +7,8 @@ from typing import Any
 from flask import url_for
 from sqlalchemy import select
 
-from xiqiao.calendar.events.series import Series
+from xiqiao.calendar.events.series import Series, series_to_kind
+from xiqiao.calendar.models import Kind
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
@@ -18,7 +19,7 @@ from xiqiao.organisation.models import Unit
 from xiqiao.outreach.queries import is_arrangement
 
 
-@cached(Series, Unit)
+@cached(Series, Kind, series_to_kind, Unit)
 def _pairings(_on: date) -> Catalogue[Any]:
     """List the latest 分工 of each village. The day is an argument because `is_arrangement` depends on it."""
     teams = select(Unit.id, Unit.short_name, Series.content).join(Series, Series.unit_id == Unit.id)
