@@ -161,7 +161,7 @@ def test_the_administrator_resends_or_drops_undelivered_messages(visitor, in_db)
     keeper.submit(page, "/system/messages/2/dropping", status=303)
     keeper.post("/system/messages/2/resending", status=409)
     assert "已经不在了" in keeper.post("/system/messages/999/resending")
-    assert re.findall(r"（message (\d)）", auditor.open("/log").words) == ["2", "1"]
+    assert re.findall(r"（消息 (\d)）", auditor.open("/log").words) == ["2", "1"]
     with in_db:
         assert send_next_message()
         rows = db.session.execute(select(Outbox.state, Outbox.attempts, Outbox.body).order_by(Outbox.id)).all()

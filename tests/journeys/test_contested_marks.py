@@ -87,7 +87,7 @@ class TestTwoMarksOfOneIndicator:
         gu.page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
         expect(card(gu, "无障碍与适老").locator("input:checked")).to_have_value("D")
         line(gu, "已保存")
-        card(gu, "无障碍与适老").locator("summary").click()
+        card(gu, "无障碍与适老").locator("[data-why] > summary").click()
         go_on(card(gu, "无障碍与适老").locator("[data-reason]"), "没有坡道")
         line(gu, "正在保存")
         line(gu, "已保存")
@@ -132,7 +132,7 @@ class TestWhatWasRefused:
 
     def test_refused_mark_for_an_inapplicable_indicator_can_be_discarded(self, gu, house):
         with gu.without_network():
-            card(gu, "无障碍与适老").locator("summary").click()
+            card(gu, "无障碍与适老").locator("[data-why] > summary").click()
             go_on(card(gu, "无障碍与适老").locator("[data-reason]"), "坡道太陡")
             tap(gu, "无障碍与适老", "B")
             line(gu, "待上传 1")

@@ -30,7 +30,7 @@ def judge(walker, house):
 def take_photograph(judge, title, number):
     card(judge, title).locator("input[type=file]").set_input_files(noisy_photograph(number, (200, 250)))
     expect(card(judge, title).locator("img")).to_have_count(1)
-    expect(card(judge, title).locator("summary")).to_contain_text("照片 1 张")
+    expect(card(judge, title).locator("[data-why] > summary")).to_contain_text("照片 1 张")
 
 
 def assert_is_not_reloaded(judge):

@@ -17,6 +17,8 @@ from xiqiao.calendar.replies.papers import sign_in_paper
 from xiqiao.core.clock import today
 from xiqiao.organisation.models import Unit
 
+pytestmark = pytest.mark.usefixtures("context")  # a line asks the database for the label of its unit
+
 THEME, FIRST_THEME = Theme(id=1, name="主题党日", position=2), Theme(id=2, position=1)
 MONDAY = date(2027, 1, 4)
 MONTH = [week_of(MONDAY + timedelta(days=7 * number - 7)) for number in range(5)]

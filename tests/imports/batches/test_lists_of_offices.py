@@ -19,6 +19,9 @@ from xiqiao.imports.batches.rereading import read_with_answers
 from xiqiao.imports.headers.rows import header_question
 from xiqiao.imports.importers import Action, importers
 
+#: The question about a new 预备党员. It is not counted, since it does not depend on a list's layout.
+HOW_ARRIVED = "是新发展的，还是转入的"
+
 
 def answer_all(batch, said):
     """Answer what the form asks, as `said` or else as proposed. Return the batch as read at last, and the questions."""
@@ -51,6 +54,7 @@ def test_importing_each_sample_spreadsheet_gives_the_expected_questions_and_rows
             if "表头" in said:
                 read_with_answers(batch, {header_question("名单"): said["表头"]}, {}, at=now())
                 batch = read_now(batch)
-            batch, questions = answer_all(batch, said)
+            batch, questions = answer_all(batch, said | {HOW_ARRIVED: "新发展"})
+            questions = {question for question in questions if HOW_ARRIVED not in question}
             new = [title for title, action in outcomes(batch) if action is Action.NEW]
         assert (len(questions), new) == (case.get("questions", 0), case["new"]), case

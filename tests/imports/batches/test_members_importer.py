@@ -144,10 +144,10 @@ def test_import_asks_whether_a_similar_name_means_another_person(take_in, outcom
 def test_roster_import_asks_once_about_all_missing_dates_of_full_membership(take_in, read_again):
     content = roster("陆金 女 _ 2005.7.1", "陆银 男 _ 1975.7", f"陆铜 男 _ {today():%Y-%m}")
     batch = take_in(content)
-    assert batch.questions.keys() == {WHEN_CONFIRMED}
-    batch = read_again(batch, units={WHEN_CONFIRMED: NOT_YET_IN})
+    (how_arrived,) = batch.questions.keys() - {WHEN_CONFIRMED}  # of 陆铜, the new 预备党员
+    batch = read_again(batch, units={WHEN_CONFIRMED: NOT_YET_IN, how_arrived: "新发展"})
     assert (batch.questions, actions(batch)[0]) == ({}, Action.CONFLICT)
-    confirmed(read_again(batch, units={WHEN_CONFIRMED: A_YEAR_LATER}))
+    confirmed(read_again(batch, units={WHEN_CONFIRMED: A_YEAR_LATER, how_arrived: "新发展"}))
     assert [(each.standing, str(each.confirmed)) for each in map(member, ("陆金", "陆银", "陆铜"))] == [
         (Standing.FULL, "2006年7月"),
         (Standing.FULL, "None"),

@@ -8,7 +8,7 @@ from tests.matters.deciding import ALL_FOR, meeting_held
 from tests.matters.telling import begun, edit, load, posted, step_url, undone
 from tests.meetings.helpers import loaded
 from tests.support.actions import confirm
-from tests.support.cast import one
+from tests.support.cast import account, one
 from tests.support.days import ago
 from xiqiao.core.clock import now
 from xiqiao.matters.handling.notice_warnings import notice_warning
@@ -19,6 +19,7 @@ from xiqiao.matters.workflow.votes import enter_votes, take_over_vote
 from xiqiao.meetings.votes.enums import Method
 from xiqiao.meetings.votes.models import Vote
 from xiqiao.meetings.workflow.actions import reopen
+from xiqiao.meetings.workflow.old_words import answer_old_words
 from xiqiao.organisation.models import Unit, UnitKind
 
 CUT = "两委商议：25万"
@@ -103,6 +104,7 @@ def test_resolution_is_proposed_and_its_correction_warns_until_the_step_is_enter
         reopen(loaded(record), "更正", by=None, at=now())
         assert sheets(load(key))[2:] == [[CUT], [CUT]]
         loaded(record).sitting.items[0].decision = "22万"
+        answer_old_words(loaded(record), closes=False, by=account("wen"), at=now())
         confirm(loaded(record))
     for page in (path, f"{path}/form"):
         assert "决议在取用以后改过" in wen.open(page)
