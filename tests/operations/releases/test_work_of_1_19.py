@@ -104,7 +104,7 @@ def test_official_keeps_the_answered_event_and_gets_the_other_when_it_names_his_
 
 def test_upgrade_reopens_the_task_of_a_proposed_report_and_it_stays_open(visitor, in_db):
     feng = visitor("feng")
-    assert "升级时重开" in feng.open("/tasks/1")
+    assert "重开：事项重新办理" in feng.open("/tasks/1")
     in_db(nightly)
     assert in_db(lambda: one(Task).closed_on) is None
     tasks = feng.open("/tasks")
