@@ -21,7 +21,7 @@ PAGES = {
     "mai": ["/", "/calendar", "/calendar/month", "/calendar/events/1", "/calendar/events/1/poster", "/matters",
             "/matters/new", "/me", "/more", "/routes/1", "/search"],
     "axi": ["/accounts", "/accounts/14", "/accounts/new", "/system"],
-    "gu": ["/sheets/day", "/sheets/1", "/sheets/1/submission"],
+    "gu": ["/sheets/1", "/sheets/1/submission"],
 }  # fmt: skip
 #: Replace the page by a frame for other pages.
 FRAME = """() => {

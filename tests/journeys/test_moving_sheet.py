@@ -76,7 +76,8 @@ def test_station_with_four_deductions_takes_at_most_two_swipes(walker, house, ta
     thumb = Thumb(walker)
     thumb.page.evaluate("name => document.documentElement.classList.add(name)", letters)
     cards = thumb.cards.all()
-    deducted = [card for card in cards if card.get_attribute("data-kind") == "deduct"][:8:2]
+    deductions = [card for card in cards if card.get_attribute("data-kind") == "deduct"]
+    deducted = [*deductions[::2], *deductions[1::2]][:4]
     assert len(deducted) == 4
     with thumb.judge.without_network():
         for card in cards:

@@ -74,3 +74,8 @@ def behind_door(browser: Browser, base_url: str, role: str, viewport: dict[str, 
 
 def press(page: Page, label: str) -> None:
     page.get_by_role("button", name=re.compile(f"^{label}")).click()
+
+
+def wait_for_marks(page: Page) -> None:
+    """Wait until the judge's sheet counts its stored marks. How many it asks for depends on the station's records."""
+    page.locator(".tally b:visible", has_text=re.compile(r"\d\d / \d\d")).wait_for()

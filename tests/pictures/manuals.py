@@ -6,7 +6,7 @@ from pathlib import Path
 from playwright.sync_api import Browser, Locator, Page
 
 from tests.pictures.camera import Camera
-from tests.pictures.demo import PUBLIC_URL, behind_door, press
+from tests.pictures.demo import PUBLIC_URL, behind_door, press, wait_for_marks
 from xiqiao.core.clock import today
 
 #: The narrowest screen that gets the layout of a computer.
@@ -172,7 +172,7 @@ def _finish_round(browser: Browser, base_url: str, camera: Camera) -> None:
         page.goto(slip_url.replace(PUBLIC_URL, base_url))
         camera.shoot("appraisal-7", control(page, "开始评分"))
     with behind_door(browser, base_url, "Judge:", PHONE) as page:
-        page.locator("b:visible", has_text="12 / 15").wait_for()
+        wait_for_marks(page)
         control(page, "站点").click()
         station = page.locator("main a:visible", has_text="东四").first
         camera.shoot("appraisal-8", control(page, "下载评分表"), station)

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from playwright.sync_api import Browser, Page
 
-from tests.pictures.demo import DESKTOP, PUBLIC_URL, behind_door, press
+from tests.pictures.demo import DESKTOP, PUBLIC_URL, behind_door, press, wait_for_marks
 
 
 def photograph(page: Page, file: Path, *, full_page: bool = False) -> None:
@@ -33,7 +33,7 @@ def take_pictures(browser: Browser, base_url: str, folder: Path) -> None:
     with behind_door(browser, base_url, "Office:", DESKTOP) as page:
         photograph(page, folder / "stars.png", full_page=True)
     with behind_door(browser, base_url, "Judge:") as page:
-        page.locator("b:visible", has_text="12 / 15").wait_for()
+        wait_for_marks(page)
         photograph(page, folder / "sheet.png")
         for title in ("安全与卫生", "办实事成效", "亮身份"):
             page.locator("[data-card]:visible", has_text=title).locator("label").first.click()
