@@ -18,7 +18,7 @@ fact = sa.table(
     'member_fact',
     sa.column('id'), sa.column('member_id'), sa.column('unit_id'), sa.column('kind'), sa.column('since', sa.Date),
     sa.column('batch_id'), sa.column('replaces_id'), sa.column('superseded_at'), sa.column('is_admission', sa.Boolean),
-)  # fmt: skip
+)
 batch = sa.table('import_batch', sa.column('id'), sa.column('state'))
 act = sa.table('remembered_act', sa.column('id'), sa.column('steps'))
 
