@@ -9,7 +9,7 @@ from xiqiao.accounts.grants.queries import local_units_looked_after, serves_seve
 from xiqiao.accounts.models import Account
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import today
-from xiqiao.core.db import db
+from xiqiao.core.db import db, once_a_transaction
 from xiqiao.core.roles import BRANCH, LOCAL, OFFICE, READERS
 from xiqiao.core.storage.cache import cached
 from xiqiao.core.storage.statements import built_once
@@ -55,7 +55,8 @@ def names_looked_after(account: Account) -> dict[int, str]:
     """Map the ids of `local_units_looked_after` to their short names; empty for the staff of a single branch."""
     if not serves_several_branches(account):
         return {}
-    return dict(db.session.execute(_names_looked_after(account, today())).all())
+    statement = _names_looked_after(account, today())
+    return once_a_transaction(f"names_looked_after {account.id}", lambda: dict(db.session.execute(statement).all()))
 
 
 @built_once
