@@ -15,5 +15,5 @@ def test_office_is_told_of_a_branch_without_its_clerk_only_after_a_restore(visit
         clerks = update(Grant).filter_by(role=Role.RECORDER, unit_id=unit("东一").id)
         db.session.execute(clerks.values(since=ago(9), until=ago(1)))
     assert "东一没有文书" not in visitor("lin").open("/")
-    in_db(lambda: audit_log("backup.restored", by=None, name="备份", spared=""))
+    in_db(lambda: audit_log("backup.restored", by=None, name="备份", spared="", reopened=""))
     assert "东一没有文书" in visitor("lin").open("/")

@@ -7,11 +7,12 @@ from datetime import timedelta
 
 import pytest
 from flask_migrate import downgrade
-from sqlalchemy import delete, select, text, update
+from sqlalchemy import delete, select, text
 from sqlalchemy.engine import make_url
 
 from tests.accounts.access import disable, end_role, give, grant_of
 from tests.appraisal.rounds.helpers import loaded, scoring
+from tests.home.handing_over import handed_over, roles_of, withdraw
 from tests.imports.books import book
 from tests.imports.staged import taken_in
 from tests.members.people import enter
@@ -38,7 +39,9 @@ from xiqiao.calendar.feeds.actions import feed_by_code, make_feed, revoke_feeds
 from xiqiao.calendar.feeds.models import FeedKind
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.core.lookups import one_or_404
 from xiqiao.core.roles import Role
+from xiqiao.home.handovers.queries import all_handovers
 from xiqiao.imports.models import Batch
 from xiqiao.members.facts import FactKind
 from xiqiao.operations.backups import databases, replacing
@@ -46,6 +49,7 @@ from xiqiao.operations.backups.actions import create_backup
 from xiqiao.operations.backups.later_access import read_access
 from xiqiao.operations.backups.restore import restore
 from xiqiao.operations.schema import MIGRATIONS, stored_revision
+from xiqiao.organisation.mergers import undo_ending
 from xiqiao.resources.models import Route
 
 pytestmark = pytest.mark.both_engines
@@ -366,10 +370,44 @@ def test_merger_in_the_database_of_an_earlier_release_is_undone_with_its_roles(r
     assert in_db(lambda: has_role("feng"))
 
 
-def test_role_that_an_undo_gave_back_is_named(run, in_db):
-    grant_id = in_db(lambda: grant_of("feng").id)
-    in_db(lambda: end_role("feng"))
+def backup_before_a_withdrawal(in_db):
+    handover_id = in_db(lambda: handed_over("feng", "mai").id)
     backup = in_db(create_backup)
-    reopening = update(Grant).filter_by(id=grant_id).values(ended_at=None, ended_reason=None)
-    in_db(lambda: db.session.execute(reopening).rowcount)  # as a withdrawn handover does
-    assert "备份里终止的授权：feng（支部文书）。这些授权后来恢复过" in restored(run, backup)
+    in_db(lambda: withdraw(one_or_404(all_handovers(), handover_id)))
+    return backup
+
+
+def test_role_that_a_withdrawn_handover_gave_back_stays_until_it_is_ended_again(run, in_db):
+    backup = backup_before_a_withdrawal(in_db)
+    for _ in range(2):
+        assert "feng（支部文书）。这些授权后来恢复过，现在仍然有效" in restored(run, backup)
+        assert in_db(lambda: (roles_of("feng"), roles_of("mai"))) == ({"支部文书（东一）"}, set())
+    in_db(lambda: end_role("feng"))
+    restored(run, backup)
+    assert not in_db(lambda: has_role("feng"))
+
+
+def test_role_that_an_undo_gave_back_is_named_if_the_present_database_is_lost(run, app, in_db, settings):
+    backup = backup_before_a_withdrawal(in_db)
+    in_db(create_backup)
+    in_db(lambda: end_role("feng"))
+    with app.app_context():
+        lose_database(settings)
+    assert "备份里终止的授权：feng（支部文书）。这些授权后来恢复过，还要用的" in restored(run, backup)
+    assert not in_db(lambda: has_role("feng"))
+
+
+def test_no_role_is_given_back_beside_a_spared_holder(run, in_db):
+    backup = backup_before_a_withdrawal(in_db)
+    in_db(lambda: grant_of("axi").end("调离", by=None, at=now()))
+    assert "还要用的请重新授权" in restored(run, backup)
+    assert not in_db(lambda: has_role("feng"))
+
+
+def test_no_role_is_given_back_at_a_unit_that_the_restore_ends_again(run, in_db):
+    in_db(lambda: end(unit("东一"), unit("东二"), on=ago(1)))
+    backup = in_db(create_backup)
+    in_db(lambda: undo_ending(unit("东一"), by=account("lin"), at=now()))
+    assert in_db(lambda: has_role("feng"))
+    assert "后来恢复过" not in restored(run, backup)
+    assert not in_db(lambda: has_role("feng"))
