@@ -18,7 +18,7 @@ def test_unknown_hidden_private_and_doubtful_columns_are_reported():
         "请核对 K2 丙 写着“丙”，请核对人还在不在。 remark",
         "3 name=陆银 sex=female",
         "请核对 J3 丁 写着“丁”，请核对人还在不在。 remark",
-        "东一：请核对 J1 乙、丁 这一列没有表头，没有读入。要读的，请写上表头再传。 out_of_reach",
+        "东一：请核对 J1 这一列没有表头，没有读入。要读的，请写上表头再传。 out_of_reach",
         "东一：说明 C1 性别 这一列是隐藏的，也读入了。",
         "东一：说明 D1 身份证号 本系统不收身份证号和住址，这一列没有读入。 private",
         "东一：说明 E1 学历 这一列不认识，没有读入。 unread",

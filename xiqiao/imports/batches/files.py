@@ -5,6 +5,7 @@ import os
 import time
 from collections.abc import Sequence
 from pathlib import Path
+from typing import Any
 
 from flask import current_app
 
@@ -37,8 +38,7 @@ def sweep_sheets() -> None:
 
 
 def _drop_notes(path: Path) -> None:
-    """Remove the paragraphs below a Word table, which may hold ID numbers. The file keeps its age."""
-    old = path.stat()
+    """Remove the paragraphs below a Word table, which may hold ID numbers."""
     try:
         sheets = json.loads(path.read_bytes())
     except ValueError:  # it was cut off by a crash, so no import can read it
@@ -46,6 +46,16 @@ def _drop_notes(path: Path) -> None:
         return
     for sheet in sheets:
         sheet.pop("texts_below", None)
+    _rewrite(path, sheets)
+
+
+def replace_sheets(batch_id: int, sheets: Sequence[RawSheet]) -> None:
+    _rewrite(sheets_path(batch_id), [*map(sheet_as_json, sheets)])
+
+
+def _rewrite(path: Path, sheets: list[Any]) -> None:
+    """Replace the stored sheets. The file keeps its age, by which it expires."""
+    old = path.stat()
     new_path = path.with_suffix(".new.json")
     new_path.write_text(json.dumps(sheets, ensure_ascii=False), "utf-8")
     os.utime(new_path, ns=(old.st_atime_ns, old.st_mtime_ns))
