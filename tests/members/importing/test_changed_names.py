@@ -4,6 +4,7 @@ import pytest
 
 from tests.imports.books import book
 from tests.imports.staged import answered_page, confirmed_page, uploaded
+from tests.organisation import helpers
 from tests.support.cast import member, one, unit
 from tests.support.database import count_of
 from tests.support.days import soon
@@ -79,6 +80,14 @@ def test_groups_follow_the_name_of_their_branch_there_and_back(lin, in_db, branc
     assert in_db(names) == [*dict.fromkeys([new_name, old_name])]
     lin.fill_in(f"{path}/roll-back")
     assert in_db(names) == [old_name]
+
+
+def test_group_takes_the_full_name_of_its_branch_if_a_namesake_has_the_short_one(context):
+    places = {village: helpers.branch(short, village) for village, short in (("樵东村", "东九"), ("樵西村", "西九"))}
+    groups = [*map(helpers.group_of, places.values())]
+    for village, place in places.items():
+        helpers.change(place, name=f"中共{village}第一支部委员会", short_name="第一支部")
+    assert [group.name for group in groups] == ["第一支部第一小组", "中共樵西村第一支部第一小组"]
 
 
 @pytest.mark.parametrize(
