@@ -99,6 +99,11 @@ def test_wholly_reelected_committee_gets_its_term_even_alone_in_the_list():
     assert (committee("西十"), committee()) == (({"书记王辛"}, ELECTED_ON), ({*OLD}, date(2022, 3, 1)))
 
 
+def test_officer_who_is_listed_among_the_plain_members_too_is_not_called_reelected():
+    rows = staged_rows(listed(*NEW, "西九,吴己,委员,2026-12-1", "西九,李丁,委员,2026-12-1"))
+    assert [row.changed["任职日期"][1] for row in rows[-2:]] == ["已有别的职务，不另登记", "连任"]
+
+
 def test_unit_that_is_listed_as_it_is_registered_stays():
     assert actions(listed(*NEW, "西十,王辛,书记,2022-3-1"))[-1] is Action.SAME
 

@@ -135,7 +135,7 @@ class Elections:
             return [conflict(seat.row, f"{unit_label(unit)}的换届不导入：{error.sentence}") for seat in seats]
         if has_term and not (change.ended or change.begun):
             return [RowOutcome(Action.SAME, seat.member.name, seat.row, changes=_title_line(seat)) for seat in seats]
-        first, *others = (_seat_outcome(seat, change, began_on) for seat in seats)
+        first, *others = (_seat_outcome(seat, seats, change, began_on) for seat in seats)
         first.changes.update(_unit_lines(change, began_on, due_on))
         first.plan["election"] = _plan(seats, change, began_on, due_on)
         return [first, *others]
@@ -183,9 +183,13 @@ def _title_line(seat: Seat) -> dict[str, tuple[str, str]]:
     return {"职务": ("", f"{unit_label(seat.unit)}{seat.kind.label}")}
 
 
-def _seat_outcome(seat: Seat, change: CommitteeChange, began_on: date) -> RowOutcome:
+def _seat_outcome(seat: Seat, seats: Sequence[Seat], change: CommitteeChange, began_on: date) -> RowOutcome:
     is_new = (seat.kind, seat.member) in change.begun
-    changes = _title_line(seat) | {"任职日期": ("", day(began_on) if is_new else "连任")} | seat.lines
+    since_text = day(began_on) if is_new else "连任"
+    officers = (other.member for other in seats if other.kind is not PostKind.COMMITTEE_MEMBER)
+    if seat.kind is PostKind.COMMITTEE_MEMBER and seat.member in officers:
+        since_text = "已有别的职务，不另登记"
+    changes = _title_line(seat) | {"任职日期": ("", since_text)} | seat.lines
     action = Action.NEW if is_new else Action.UPDATE
     return RowOutcome(action, seat.member.name, seat.row, changes=changes, plan={"election": None})
 
