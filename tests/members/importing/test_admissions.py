@@ -9,9 +9,9 @@ from sqlalchemy import select, update
 
 from tests.imports.staged import answered, reasons, taken_in
 from tests.members.people import appoint, assert_refused, enrol, transfer
-from tests.organisation.helpers import branch, end
+from tests.organisation.helpers import branch, end, move
 from tests.support.batches import confirmed, rolled_back
-from tests.support.cast import account, member, unit
+from tests.support.cast import account, member, person, unit
 from tests.support.days import stop_clock
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
@@ -99,12 +99,21 @@ def test_correction_changes_the_answer(visitor, in_db):
         assert in_db(lambda: (admitted_and_moved_in(), first_stay("柯小满").since)) == (figures, date(2026, 10, 19))
 
 
+def test_only_the_office_changes_the_answer_at_a_former_branch(context):
+    newcomer = enrol("柯小满", joined="2026-10-19", confirmed="", since="2026-10-19", is_admission=True)
+    transfer(newcomer, "东一")
+    stay = first_stay("柯小满")
+    correction = copy_of(stay, until=stay.until, by=None, at=now())
+    correction.is_admission = False
+    assert_refused("请党建办办理", correct_fact, newcomer, stay, correction, "错", by=person("feng"), at=now())
+
+
 def test_admission_cannot_be_moved_off_the_day_of_joining(context):
-    person = enrol("柯小满", joined="2026-10-19", confirmed="", since="2026-10-19", is_admission=True)
+    newcomer = enrol("柯小满", joined="2026-10-19", confirmed="", since="2026-10-19", is_admission=True)
     correction = copy_of(first_stay("柯小满"), until=None, by=None, at=now())
     correction.since = NOVEMBER
     assert_refused(
-        "从入党那天", correct_fact, person, first_stay("柯小满"), correction, "错", by=account("lin"), at=now()
+        "从入党那天", correct_fact, newcomer, first_stay("柯小满"), correction, "错", by=account("lin"), at=now()
     )
 
 
@@ -138,6 +147,14 @@ def test_undo_of_a_transfer_is_refused_once_the_former_branch_has_ended(context)
     assert not undo_remembered(act)
 
 
+def test_undo_of_a_move_strands_no_post_in_the_new_village(context):
+    confirmed(roster(TANG, on=NEW_YEAR))
+    with remembered("move", now()) as act:
+        move(unit("西九"), "樵东村")
+    appoint(member("汤德明"), PostKind.COMMITTEE_MEMBER, since=today(), short="樵东村")
+    assert not undo_remembered(act)
+
+
 @pytest.mark.parametrize("is_appointed_later", [True, False])
 def test_roll_back_strands_no_post_that_was_not_outside_before(context, is_appointed_later):
     confirmed(roster(TANG, on=NEW_YEAR))
@@ -153,8 +170,8 @@ def test_roll_back_strands_no_post_that_was_not_outside_before(context, is_appoi
         assert member("汤德明").branch_id == unit("西九").id
 
 
-def withdraw_last_stay(person):
-    withdraw_fact(person, valid_facts(facts_of(person.id), FactKind.AFFILIATION)[-1], "错", by=account("lin"), at=now())
+def withdraw_last_stay(mover):
+    withdraw_fact(mover, valid_facts(facts_of(mover.id), FactKind.AFFILIATION)[-1], "错", by=account("lin"), at=now())
 
 
 def upgrade_from_1_21():
