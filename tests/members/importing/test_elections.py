@@ -17,7 +17,7 @@ from xiqiao.imports.importers import Action
 from xiqiao.members.importing.elections import ADDITION, ELECTION, SINCE_QUESTION, WHETHER_ELECTION
 from xiqiao.members.models import COMMITTEE, Post, PostKind
 from xiqiao.members.posts.actions import enter_term, leave_post, return_to_post, withdraw_term
-from xiqiao.members.posts.holders import posts_held
+from xiqiao.members.posts.holders import WHOLE_POSTS, posts_held
 from xiqiao.organisation.models import Term
 from xiqiao.organisation.terms import latest_term
 
@@ -83,6 +83,12 @@ def test_election_leaves_the_rows_and_log_of_the_single_action_and_its_roll_back
     assert (again.questions, {*actions(again)}) == ({}, {Action.SAME})
     rolled_back(batch)
     assert posts_and_terms() == before
+
+
+def test_preview_names_above_the_folded_rows_who_leaves():
+    assert listed(SMALL).day_sentences == ["1 个单位换届。不再担任：书记王辛，详见各单位的第一行。"]
+    assert listed("西十,王辛,书记,2026-12-1").day_sentences == ["1 个单位换届。"]
+    assert listed(SMALL, answer=ADDITION).day_sentences == []
 
 
 def test_missing_day_is_asked_for_and_not_taken_from_the_old_term():
@@ -168,6 +174,13 @@ def test_post_that_was_always_held_from_outside_can_be_restored():
 def test_roll_back_is_refused_after_a_later_term():
     batch = confirmed(listed(*NEW))
     elect(unit("西九"), date(2026, 12, 20))
+    assert_refused("导入之后又有改动", rolled_back, batch)
+
+
+@pytest.mark.parametrize(("name", "until"), [("蒋壬", date(2026, 12, 20)), ("王辛", date(2026, 11, 1))])
+def test_roll_back_is_refused_after_the_end_of_a_new_or_old_post_was_entered(name, until):
+    batch = confirmed(listed(SMALL))
+    leave_post(db.session.scalar(WHOLE_POSTS.where(Post.member == member(name))), until=until, basis="批复", by=None)
     assert_refused("导入之后又有改动", rolled_back, batch)
 
 

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from xiqiao.core.dates import PartialDate, eve
 from xiqiao.core.db import count_where, db
-from xiqiao.core.display.formatting import day
+from xiqiao.core.display.formatting import day, first_five
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.cells import dates as date_cells
@@ -166,6 +166,17 @@ class Elections:
             raise RuleBroken("表里只有个别委员，没有书记。这里也换届的，请列出书记和全部委员。")
         if kinds <= _HEADS and _needs_committee(unit, began_on):
             raise RuleBroken("这里应设委员会，表里却没有委员。请列出全部委员；只换书记的，按增补导入。")
+
+
+def election_sentences(outcomes: Sequence[RowOutcome]) -> list[str]:
+    """Return the summary above the preview, in which the rows that name who leaves may be folded."""
+    plans = [plan for outcome in outcomes if (plan := outcome.plan.get("election"))]
+    if not plans:
+        return []
+    ended_ids = [key for plan in plans for key in plan["ended"]][:6]  # enough for five names and 等
+    posts = db.session.scalars(WHOLE_POSTS.where(Post.id.in_(ended_ids)).order_by(Post.id))
+    names = first_five(post.kind.label + post.member.name for post in posts)
+    return [f"{len(plans)} 个单位换届。" + (names and f"不再担任：{names}，详见各单位的第一行。")]
 
 
 def _elected(seats: Sequence[Seat]) -> dict[PostKind, list[Member]]:
