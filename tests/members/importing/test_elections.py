@@ -17,7 +17,7 @@ from xiqiao.imports.importers import Action
 from xiqiao.members.importing.elections import ADDITION, ELECTION, SINCE_QUESTION, WHETHER_ELECTION
 from xiqiao.members.models import COMMITTEE, Post, PostKind
 from xiqiao.members.posts.actions import enter_term, leave_post, return_to_post, withdraw_term
-from xiqiao.members.posts.holders import posts_held
+from xiqiao.members.posts.holders import WHOLE_POSTS, posts_held
 from xiqiao.organisation.models import Term
 from xiqiao.organisation.terms import latest_term
 
@@ -85,6 +85,12 @@ def test_election_leaves_the_rows_and_log_of_the_single_action_and_its_roll_back
     assert posts_and_terms() == before
 
 
+def test_preview_names_above_the_folded_rows_who_leaves():
+    assert listed(SMALL).day_sentences == ["1 个单位换届。不再担任：书记王辛，详见各单位的第一行。"]
+    assert listed("西十,王辛,书记,2026-12-1").day_sentences == ["1 个单位换届。"]
+    assert listed(SMALL, answer=ADDITION).day_sentences == []
+
+
 def test_missing_day_is_asked_for_and_not_taken_from_the_old_term():
     batch = listed(*(line.removesuffix("2026-12-1") for line in NEW), "西十,王辛,书记,")
     assert [*batch.questions] == [SINCE_QUESTION]
@@ -97,6 +103,11 @@ def test_wholly_reelected_committee_gets_its_term_even_alone_in_the_list():
     batch = listed("西十,王辛,书记,2026-12-1", answer="")
     confirmed(answered(batch, dict.fromkeys(batch.questions, ELECTION)))
     assert (committee("西十"), committee()) == (({"书记王辛"}, ELECTED_ON), ({*OLD}, date(2022, 3, 1)))
+
+
+def test_officer_who_is_listed_among_the_plain_members_too_is_not_called_reelected():
+    rows = staged_rows(listed(*NEW, "西九,吴己,委员,2026-12-1", "西九,李丁,委员,2026-12-1"))
+    assert [row.changed["任职日期"][1] for row in rows[-2:]] == ["已有别的职务，不另登记", "连任"]
 
 
 def test_unit_that_is_listed_as_it_is_registered_stays():
@@ -163,6 +174,13 @@ def test_post_that_was_always_held_from_outside_can_be_restored():
 def test_roll_back_is_refused_after_a_later_term():
     batch = confirmed(listed(*NEW))
     elect(unit("西九"), date(2026, 12, 20))
+    assert_refused("导入之后又有改动", rolled_back, batch)
+
+
+@pytest.mark.parametrize(("name", "until"), [("蒋壬", date(2026, 12, 20)), ("王辛", date(2026, 11, 1))])
+def test_roll_back_is_refused_after_the_end_of_a_new_or_old_post_was_entered(name, until):
+    batch = confirmed(listed(SMALL))
+    leave_post(db.session.scalar(WHOLE_POSTS.where(Post.member == member(name))), until=until, basis="批复", by=None)
     assert_refused("导入之后又有改动", rolled_back, batch)
 
 

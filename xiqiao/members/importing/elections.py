@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from xiqiao.core.dates import PartialDate, eve
 from xiqiao.core.db import count_where, db
-from xiqiao.core.display.formatting import day
+from xiqiao.core.display.formatting import day, first_five
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.cells import dates as date_cells
@@ -135,7 +135,7 @@ class Elections:
             return [conflict(seat.row, f"{unit_label(unit)}的换届不导入：{error.sentence}") for seat in seats]
         if has_term and not (change.ended or change.begun):
             return [RowOutcome(Action.SAME, seat.member.name, seat.row, changes=_title_line(seat)) for seat in seats]
-        first, *others = (_seat_outcome(seat, change, began_on) for seat in seats)
+        first, *others = (_seat_outcome(seat, seats, change, began_on) for seat in seats)
         first.changes.update(_unit_lines(change, began_on, due_on))
         first.plan["election"] = _plan(seats, change, began_on, due_on)
         return [first, *others]
@@ -168,6 +168,17 @@ class Elections:
             raise RuleBroken("这里应设委员会，表里却没有委员。请列出全部委员；只换书记的，按增补导入。")
 
 
+def election_sentences(outcomes: Sequence[RowOutcome]) -> list[str]:
+    """Return the summary above the preview, in which the rows that name who leaves may be folded."""
+    plans = [plan for outcome in outcomes if (plan := outcome.plan.get("election"))]
+    if not plans:
+        return []
+    ended_ids = [key for plan in plans for key in plan["ended"]][:6]  # enough for five names and 等
+    posts = db.session.scalars(WHOLE_POSTS.where(Post.id.in_(ended_ids)).order_by(Post.id))
+    names = first_five(post.kind.label + post.member.name for post in posts)
+    return [f"{len(plans)} 个单位换届。" + (names and f"不再担任：{names}，详见各单位的第一行。")]
+
+
 def _elected(seats: Sequence[Seat]) -> dict[PostKind, list[Member]]:
     return {kind: [seat.member for seat in seats if seat.kind is kind] for kind in COMMITTEE}
 
@@ -183,9 +194,13 @@ def _title_line(seat: Seat) -> dict[str, tuple[str, str]]:
     return {"职务": ("", f"{unit_label(seat.unit)}{seat.kind.label}")}
 
 
-def _seat_outcome(seat: Seat, change: CommitteeChange, began_on: date) -> RowOutcome:
+def _seat_outcome(seat: Seat, seats: Sequence[Seat], change: CommitteeChange, began_on: date) -> RowOutcome:
     is_new = (seat.kind, seat.member) in change.begun
-    changes = _title_line(seat) | {"任职日期": ("", day(began_on) if is_new else "连任")} | seat.lines
+    since_text = day(began_on) if is_new else "连任"
+    officers = (other.member for other in seats if other.kind is not PostKind.COMMITTEE_MEMBER)
+    if seat.kind is PostKind.COMMITTEE_MEMBER and seat.member in officers:
+        since_text = "已有别的职务，不另登记"
+    changes = _title_line(seat) | {"任职日期": ("", since_text)} | seat.lines
     action = Action.NEW if is_new else Action.UPDATE
     return RowOutcome(action, seat.member.name, seat.row, changes=changes, plan={"election": None})
 
