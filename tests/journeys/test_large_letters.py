@@ -5,9 +5,16 @@ For a page, letters twice as large are a screen half as wide: each is opened onc
 
 from playwright.sync_api import expect
 
+from tests.appraisal.rounds.helpers import at_hand, judge_of
 from tests.journeys.browser_user import PHONE, RENDER, measures
 from tests.journeys.judging import begin, prepare
 from tests.meetings.ready import ready
+from xiqiao.appraisal.rubrics.buttons import choices_of
+from xiqiao.appraisal.sheets.entries import save_entries
+from xiqiao.appraisal.sheets.marks import MarkEntry, begin_sheet
+from xiqiao.appraisal.sheets.queries import indicators_to_mark
+from xiqiao.appraisal.sheets.submissions import submit_sheet
+from xiqiao.core.clock import now
 from xiqiao.core.db import db
 
 PAGES = {
@@ -21,7 +28,8 @@ PAGES = {
     "mai": ["/", "/calendar", "/calendar/month", "/calendar/events/1", "/calendar/events/1/poster", "/matters",
             "/matters/new", "/me", "/more", "/routes/1", "/search"],
     "axi": ["/accounts", "/accounts/14", "/accounts/new", "/system"],
-    "gu": ["/sheets/1", "/sheets/1/submission"],
+    # The list comes last: its scripts outlive it in the frame, and would reload a later page as another release.
+    "gu": ["/sheets/1", "/sheets/1/submission", "/sheets/day"],
 }  # fmt: skip
 #: Replace the page by a frame for other pages.
 FRAME = """() => {
@@ -72,10 +80,25 @@ TROUBLES = """([width, height, look]) => {
 }"""
 
 
+def any_entry(indicator):
+    buttons = choices_of(indicator.kind, indicator.scale)
+    return buttons[0].entry if buttons else "10,0" if indicator.scale.answers else "0"
+
+
+def submit_a_sheet(station_id):
+    round_, (station,) = at_hand(1, [station_id])
+    judge = judge_of(round_, "gu")
+    sheet = begin_sheet(station, judge, at=now())
+    entries = {item.id: MarkEntry(any_entry(item)) for item in indicators_to_mark(station_id)}
+    assert save_entries(sheet, entries, is_form=False, by=judge.account, at=now()) == {}
+    submit_sheet(sheet, version=sheet.version, by=judge.account, at=now())
+
+
 def test_pages_stay_readable_and_usable_with_a_large_font(walker, house):
     prepare(house.app)
     begin(house.app)
     with house.app.app_context():
+        submit_a_sheet(station_id=2)
         record = ready("东一").id
         db.session.commit()
     person, troubles = walker(size=PHONE).open("/sign-in"), []
@@ -87,7 +110,8 @@ def test_pages_stay_readable_and_usable_with_a_large_font(walker, house):
         if login:
             person.enter(login)
         frame.evaluate(RENDER, path.format(record=record))
-        expect(frame.locator("[data-queue-line]:empty")).to_have_count(0)  # a sheet says that all is saved
+        expect(frame.locator("[data-queue-line]:empty, [data-renewing]")).to_have_count(0)  # the scripts are done
         for look, found in zip(looks, frame.evaluate(f"looks => looks.map({TROUBLES})", looks), strict=True):
             troubles += [f"{path} as {login}, {look}: {each}" for each in found]
     assert not troubles, "\n".join(troubles)
+    expect(frame.locator("#station-2 [data-total]"), "the list was measured with a total").to_contain_text("分")
