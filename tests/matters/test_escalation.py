@@ -125,3 +125,15 @@ def test_note_of_a_visit_says_that_the_project_was_rejected(context):
     matter.origin, matter.origin_id = MatterOrigin.VISIT, note.id
     dropped(proposed(matter))
     assert matters_of([note])[note.id].state_text == "已转重点项目，这次没有列入清单"
+
+
+def test_timeline_ticks_no_closing_step_of_a_report_that_ends_with_its_project(visitor, in_db):
+    with in_db:
+        plain_id, report_id = (closed(report(title)).id for title in TITLES[:2])
+        project_id = proposed(load(report_id)).id
+    clerk = visitor("wen")
+    assert "<strong>办结</strong>" in clerk.open(f"/matters/{plain_id}")
+    page = clerk.open(f"/matters/{report_id}")
+    assert ("<strong>回访</strong>" in page, "<strong>办结</strong>" in page) == (True, False)
+    in_db(lambda: finished(load(project_id)))
+    assert "✓ 已办结" in clerk.open(f"/matters/{report_id}")
