@@ -16,7 +16,7 @@ from xiqiao.appraisal.rubrics.models import Category
 from xiqiao.appraisal.sheets.entries import save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
-from xiqiao.appraisal.sheets.queries import whole_sheets
+from xiqiao.appraisal.sheets.queries import indicators_to_mark, whole_sheets
 from xiqiao.appraisal.sheets.seats import why_not_score
 from xiqiao.appraisal.sheets.submissions import missing_on, submit_sheet
 from xiqiao.appraisal.stars.queries import present_records
@@ -169,7 +169,7 @@ def check_calendar():
 
 
 def check_dashboards(people):
-    """Nothing is overdue but one 微实事, and the office has a few tasks: in January also last year's 工作手册."""
+    """Nothing is overdue but one 微实事, and the office has a few tasks: until June also last year's 工作手册."""
     for login, visitor in people.items():
         words = visitor.open("/").words
         assert words.count("已逾期") <= any(line in words for line in ("井盖松了", "件事项待您办理")), (
@@ -219,6 +219,7 @@ def check_judge_and_office(judge, office):
         assert job == f"/sheets/day#s{sheet.station_id}"
         unmarked = missing_on(sheet).unmarked
         assert len(unmarked) == 3
+        assert len(indicators_to_mark(sheet.station_id)) == 15, "the branch's meetings give two 系统数据"
         marks = {indicator.id: MarkEntry("D" if indicator.scale.tiers else "0") for indicator in unmarked}
         assert not save_entries(sheet, marks, is_form=True, by=person("gu"), at=now())
         submit_sheet(sheet, version=sheet.version, by=person("gu"), at=now())
