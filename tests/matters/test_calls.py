@@ -2,9 +2,11 @@
 
 import pytest
 
-from tests.matters.telling import accepted, done, edit, joined, load, rated, receipt_url, reported, undone
+from tests.matters.telling import accepted, done, edit, joined, load, rated, receipt_url, refusal, reported, undone
+from tests.support.days import soon
 from xiqiao.matters.calls import reports_to_call
 from xiqiao.matters.models import Satisfaction
+from xiqiao.matters.workflow.closing import rate
 from xiqiao.matters.workflow.side_actions import skip_step
 
 REMINDER = "请打电话"
@@ -58,3 +60,10 @@ def test_second_answer_needs_a_second_call(context):
     while matter.stage != "回访":
         matter = load(done(matter).id)
     assert reports_to_call(matter) == [matter.report]
+
+
+def test_call_to_a_joined_reporter_cannot_be_dated_in_the_future(in_db, visitor):
+    key, first_receipt, _ = group(in_db)
+    rate_on_receipt(visitor, first_receipt)
+    with in_db:
+        assert refusal(rate, load(key), Satisfaction.FAIRLY, "", on=soon(1), edit=edit(load(key)))

@@ -66,11 +66,12 @@ def test_closing_keeps_the_marks_of_judges_and_a_figure_whose_data_are_gone(lin,
 
 
 @pytest.mark.both_engines
-def test_round_page_names_figures_that_count_too_much_and_the_sheets_to_complete(lin, in_db):
+def test_round_page_names_figures_that_count_too_much_and_the_sheets_to_complete(lin, in_db, visitor):
     FIGURES["东一"] = (7, 13, ())
     assert "不该算的部分" not in lin.open(ROUND)
     FIGURES["东二"] = (0, 2, ())
     assert re.search("东二服务站的系统数据里有现在不该算的部分[^。]*。 重新提取系统数据", lin.open(ROUND).words)
+    assert "不该算的部分" not in visitor("feng").open(ROUND)
     del FIGURES["东一"]
     count = in_db(lambda: len(submitted_sheets(1)))
     page = lin.open(ROUND)

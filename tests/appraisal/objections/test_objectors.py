@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.appraisal.stars.helpers import object_
 from xiqiao.appraisal.objections.objectors import objector_text
 from xiqiao.appraisal.results.models import Objection
 
@@ -24,3 +25,13 @@ def test_display_of_objector_name_and_phone_depends_on_who_reads_it(objector_id,
     objection = Objection(objector_id=objector_id, objector_name=name, objector_phone=phone)
     assert objector_text(objection, reader_id=READER, may_keep=True) == for_office
     assert objector_text(objection, reader_id=READER, may_keep=False) == for_others
+
+
+def test_log_no_longer_connects_an_erased_objector_with_her_objection(visitor, notice_up, in_db):
+    def is_listed():
+        return "异议" in visitor("ashen").open("/log?actor=冯月好").words.partition("不再显示")[2]
+
+    object_(visitor("feng"), 3)
+    assert is_listed()
+    visitor("lin").fill_in("/rounds/1/objections/1/objector/removal", is_final="y")
+    assert not is_listed()

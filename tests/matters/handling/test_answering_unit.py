@@ -3,8 +3,9 @@
 import pytest
 
 from tests.matters.telling import LAMP, LINE, accepted, done, dropped, edit, load, receipt_url, reported, taken_up_again
-from tests.support.cast import unit
+from tests.support.cast import person, unit
 from xiqiao.matters.models import Satisfaction
+from xiqiao.matters.policy import may_read_matter
 from xiqiao.matters.workflow.accepting import send_back
 from xiqiao.matters.workflow.closing import rate
 
@@ -37,6 +38,7 @@ def test_answering_unit_reads_the_grade_but_not_the_comment_and_search_names_it(
 def test_direct_report_gains_no_reader(in_db, visitor):
     key = in_db(lambda: answered_by_feng(by="lin", at="西一", is_direct=True))
     visitor("feng").open(f"/matters/{key}", status=404)
+    assert not in_db(lambda: bool(may_read_matter(person("feng"), load(key))))
 
 
 def test_village_is_not_offered_to_send_back_what_came_back(in_db, visitor):
