@@ -59,6 +59,14 @@ def test_vote_is_on_the_only_probationer_of_its_passage(context):
         assert ({kind.person for kind in card.kinds if kind.is_usual}, card.why_not) == ({name}, why_not), topic
 
 
+def test_ordinary_vote_does_not_unfold_the_decisions_on_a_probationer_who_is_named_elsewhere(context):
+    vote = "审议水闸维修方案。举手表决，同意8票。"
+    for text in (f"一、邝晓琳领学党章\n二、{vote}", f"一、{vote}\n二、邝晓琳领学党章", f"记录人：邝晓琳\n{vote}"):
+        (card,) = proposals_of(text).open
+        kinds = [(kind.person, kind.is_usual) for kind in card.kinds if kind.key in ON_PROBATION]
+        assert (kinds, card.context) == ([("邝晓琳", False)] * 3, ""), text
+
+
 def test_card_of_an_applicant_quotes_a_refusal_beside_the_ordinary_decision(context):
     for text in (f"支委会建议暂不接收。大家发了言。{TALLY}，通过", f"{TALLY}。监票人钟海燕。大会决定不予接收"):
         (card,) = proposals_of(f"{ADMITTING}{text}。").open
