@@ -1,0 +1,128 @@
+"""An answer about old words holds for the removal that the clerk had before her, in each record that shares them."""
+
+import pytest
+from flask_migrate import downgrade, upgrade
+
+from tests.meetings.editor.clerk import Clerk
+from tests.meetings.editor.helpers import answered, begun
+from tests.meetings.helpers import loaded
+from tests.meetings.ready import made_ready, ready
+from tests.support.actions import confirm, reopen, void
+from tests.support.cast import account
+from xiqiao.core.clock import now
+from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.meetings.models import Task
+from xiqiao.meetings.tasks.actions import give_task
+from xiqiao.meetings.workflow.old_words import OldWords, answer_old_words
+from xiqiao.operations.schema import MIGRATIONS
+
+EDITOR = "/meetings/1/minutes"
+YES, NO = "是，只给本支部和党建办看", "不是，照旧可看"
+TEXT = "修路用四万元，由住在东街八号的陈伯出工。"
+
+
+def sign(clerk):
+    return clerk.open(EDITOR).press("登记纸质签字").press("登记签字并定稿")
+
+
+def rewritten(clerk, text):
+    return clerk.open(EDITOR).press("保存", "items", **{"item1-text": text}).open(EDITOR)
+
+
+def is_asked(clerk):
+    return "原来的话" in clerk.open_questions
+
+
+@pytest.fixture
+def feng(visitor):
+    clerk = sign(answered(begun(visitor, TEXT)).press("都没有"))
+    clerk.visitor.fill_in("/meetings/1/reopening", reason="金额写错了")
+    return clerk
+
+
+def test_no_holds_while_she_types_and_lapses_when_further_old_words_go(feng):
+    rewritten(feng, TEXT.replace("四万", "六万多")).press(NO)
+    for text, asks in (
+        ("修路用七万元，由住在东街八号的陈伯出工。", False),
+        ("一、修路共用七万元；由住在东街八号的陈伯出工。\n二、装路灯。", False),
+        ("修路用七万元，由住在东街的陈伯出工。", True),
+        ("修路用七万元，由住在东街八号的陈伯出工。", False),
+    ):
+        assert is_asked(rewritten(feng, text)) is asks, text
+
+
+def test_yes_lapses_when_the_words_are_typed_back(feng, visitor):
+    rewritten(feng, TEXT.replace("住在东街八号的", "")).press(YES)
+    assert is_asked(rewritten(feng, TEXT.replace("四万", "六万")))
+    sign(rewritten(feng, f"{TEXT}年底完工。"))
+    page = visitor("ji").open("/meetings/1/versions")
+    assert ("金额写错了" in page, "只给本支部和党建办" in page) == (True, False)
+
+
+def test_no_is_refused_if_further_words_went_since_the_page_was_shown(feng, visitor):
+    rewritten(feng, TEXT.replace("四万", "六万"))
+    rewritten(Clerk(visitor("zhou"), EDITOR), "修路用六万元。")
+    assert "刚刚又删改过" in feng.press(NO).page
+    assert is_asked(feng.open(EDITOR))
+
+
+def joint_pair():
+    """Return the ids of a final record and of a draft of the same sitting."""
+    ids = [ready("东一", "东二").id, made_ready(loaded(2)).id]
+    confirm(loaded(ids[0]))
+    return ids
+
+
+@pytest.mark.parametrize("unlock", [void, reopen])
+def test_record_that_was_never_final_is_asked_about_the_version_of_another(context, unlock):
+    other_id, own_id = joint_pair()
+    unlock(loaded(other_id), "记错了")
+    assert not OldWords(loaded(own_id)).is_asked
+    loaded(own_id).sitting.items[0].text = "改过了。"
+    with pytest.raises(RuleBroken, match="还没有回答原来的话"):
+        confirm(loaded(own_id))
+    answer_old_words(loaded(own_id), closes=True, by=account("lin"), at=now())
+    confirm(loaded(own_id))
+    assert loaded(other_id).versions[0].closes_old_words is True
+
+
+def test_answer_in_a_first_draft_leaves_alone_what_a_finished_correction_closed(context):
+    other_id, own_id = joint_pair()
+    reopen(loaded(other_id), "更正")
+    loaded(other_id).sitting.items[0].text = "听取方案。"
+    answer_old_words(loaded(other_id), closes=True, by=account("feng"), at=now())
+    confirm(loaded(other_id))
+    void(loaded(other_id), "记错了")
+    loaded(own_id).sitting.items[0].text = "听取意见。"
+    answer_old_words(loaded(own_id), closes=False, by=account("feng"), at=now())
+    assert [version.closes_old_words for version in loaded(other_id).versions] == [True, False]
+
+
+def test_answer_does_not_cover_words_that_only_another_record_had(context):
+    other_id, own_id = ready("东一", "东二").id, made_ready(loaded(2)).id
+    give_task(
+        loaded(other_id), None, Task(text="修屋顶", owner_name="罗耀祥", problem="漏雨"), by=account("feng"), at=now()
+    )
+    confirm(loaded(other_id))
+    reopen(loaded(other_id), "更正")
+    loaded(other_id).tasks[0].problem = ""
+    assert not OldWords(loaded(own_id)).is_asked
+    loaded(own_id).sitting.items[0].text = "改过了。"
+    answer_old_words(loaded(own_id), closes=False, by=account("lin"), at=now())
+    assert [OldWords(loaded(key)).awaits_answer for key in (own_id, other_id)] == [False, True]
+    answer_old_words(loaded(other_id), closes=True, by=account("feng"), at=now())
+    loaded(own_id).sitting.items[0].text = "听取修缮方案。"
+    confirm(loaded(own_id))
+    assert OldWords(loaded(other_id)).closes is True
+
+
+@pytest.mark.both_engines
+def test_upgrade_finds_the_joint_record_that_was_voided_after_it_was_final(context):
+    other_id, own_id = joint_pair()
+    void(loaded(other_id), "记错了")
+    loaded(own_id).sitting.items[0].text = "改过了。"
+    db.session.commit()
+    downgrade(str(MIGRATIONS), "0144")
+    upgrade(str(MIGRATIONS))
+    assert OldWords(loaded(own_id)).awaits_answer
