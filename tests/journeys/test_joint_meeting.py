@@ -30,3 +30,5 @@ def test_clerk_goes_from_her_grid_to_six_final_records(walker, house, size):
     su.press("登记签字并定稿")
     su.sees("都已定稿")
     su.open("/duties").step("grids")
+    su.page.evaluate("document.documentElement.className = 'large'")
+    assert not su.scrolls_sideways()

@@ -50,8 +50,8 @@ def test_list_pages_show_at_least_four_rows_on_a_phone_without_scrolling(walker,
         for look in ("", "large"):
             seen = person.page.evaluate(FIRST_SCREEN, look)
             enough = 4 if look or seen["height"] >= 80 else 5  # large letters, or rows of three lines
-            if path == "/duties":
-                enough = 1 if look else 3  # each kind of meeting has a table with a head of its own
+            if look and path == "/duties":
+                enough = 1  # a branch has a line for each kind of meeting that it owes
             shown, is_legible = seen["whole"] >= min(enough, seen["rows"]), seen["letters"] >= 18
             is_tall_enough = seen["height"] >= 44 or path == "/calendar/year"  # nobody taps the year's themes
             if not (seen["rows"] and shown and is_tall_enough and is_legible):

@@ -21,7 +21,7 @@ def village(in_db):
 
 def tables(clerk):
     """Return the rows of each grid, without the words for screen readers."""
-    grids = clerk.tree.xpath("//table[@class='board grid']")
+    grids = clerk.tree.xpath("//table[starts-with(@class, 'board grid')]")
     rows = [[[words_of(cell).partition("：")[0] for cell in row] for row in grid.iter("tr")] for grid in grids]
     return [["|".join(cells) for cells in table] for table in rows]
 
@@ -54,6 +54,16 @@ def test_page_of_the_village_has_the_grids_in_place_of_the_lists_but_not_for_the
     assert tables(clerk)[1][1] == "第一党支部|逾期补录|逾期补录|记录"
     office = Clerk(visitor("zhou"), clerk.path)
     assert (tables(office), "各类会议情况" in office.page, "各类会议情况" in clerk.page) == ([], True, False)
+
+
+def test_single_branch_is_named_once_and_has_a_row_for_each_kind(visitor, in_db):
+    with in_db:
+        final("东二", date(2026, 11, 5), "party_day")
+    clerk = Clerk(visitor("wen"), "/duties")
+    (table,) = tables(clerk)
+    assert table[:3] == ["东二|10月|11月|12月", "主题党日|逾期补录|✓ 已开 5日|记录", "支部党员大会|记录"]
+    assert table[4] == "组织生活会 2026年|记录"
+    assert chosen(clerk.press("记录：东二，党课"), "kinds") == ["党课"]
 
 
 def test_quarter_before_the_branches_were_enabled_can_be_entered(visitor, in_db):
