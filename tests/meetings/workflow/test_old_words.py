@@ -78,7 +78,8 @@ def joint_pair():
 def test_record_that_was_never_final_is_asked_about_the_version_of_another(context, unlock):
     other_id, own_id = joint_pair()
     unlock(loaded(other_id), "记错了")
-    assert not OldWords(loaded(own_id)).is_asked
+    with pytest.raises(RuleBroken, match="不用回答"):
+        answer_old_words(loaded(own_id), closes=True, by=account("lin"), at=now())
     loaded(own_id).sitting.items[0].text = "改过了。"
     with pytest.raises(RuleBroken, match="还没有回答原来的话"):
         confirm(loaded(own_id))
