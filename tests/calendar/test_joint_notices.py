@@ -6,8 +6,9 @@ import pytest
 from sqlalchemy import select
 
 from tests.calendar.answers import excuse, replies
-from tests.calendar.helpers import edit, loaded, published, run_jobs
+from tests.calendar.helpers import card_path, edit, loaded, published, run_jobs
 from tests.meetings.duties.helpers import bare
+from tests.members.people import enrol
 from tests.support.actions import cancel_event, restore_event
 from tests.support.cast import member, unit
 from tests.support.days import stop_clock
@@ -128,3 +129,10 @@ def test_cancelled_joint_day_stays_on_the_dashboard_until_its_host_has_a_party_d
     assert todo("feng", "请恢复或改期") == []
     cancel_event(loaded(own.id), "自己也不办了")
     assert todo("wen", "请恢复或改期") == []
+
+
+def test_notice_tells_of_a_joining_only_the_members_of_that_guest(visitor):
+    joint, path, _ = invite()
+    decide(visitor("feng"), path)
+    pages = [visitor().open(f"{card_path(name)}/events/{joint.id}") for name in ("何炳坤", enrol("陆甲").name)]
+    assert ["改为联合举行" in page or "改为和西一联合举行" in page for page in pages] == [True, False]

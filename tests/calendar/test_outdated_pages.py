@@ -153,3 +153,9 @@ def test_row_of_a_series_and_whole_list_publish_drafts_that_the_page_does_not_li
     (listed_id,) = (key for key in ids if f"seen-{key}" in page.form(LIST)["fields"])
     lin.submit(page, LIST, status=303, act="publish", **{box: listed_id})
     assert [loaded(key).state for key in ids] == [EventState.PUBLISHED] * 3
+
+
+def test_cancellation_that_names_no_hours_is_refused(visitor):
+    event_id = published(day=DAY).id
+    visitor("feng").fill_in(f"/calendar/events/{event_id}/cancellation", status=422, reason="停电", hours="")
+    assert loaded(event_id).state is EventState.PUBLISHED

@@ -331,3 +331,8 @@ def test_obsolete_reply_is_not_shown_and_survives_withdrawing(scene):
     assert ("不再恢复" in page, "住院" in page) == (True, False)
     scene.press("undo", 303)
     assert scene.stored() == before
+
+
+def test_select_all_leaves_out_a_member_who_is_away(scene):
+    by_name_ids = [box["value"] for box in scene.notice().document.all("input") if "data-by-name" in box]
+    assert by_name_ids == [str(member("黄国权").id)]

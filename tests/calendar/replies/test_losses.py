@@ -5,7 +5,7 @@ import pytest
 from tests.calendar.answers import activity, answer, enter, excuse, rows, states
 from tests.calendar.helpers import card_path, edit, events_of, hush, loaded, published, put_off
 from tests.members import people
-from tests.support.cast import account, member, person, unit
+from tests.support.cast import account, member, one, person, unit
 from tests.support.days import soon
 from xiqiao.calendar.models import Audience, SignUp
 from xiqiao.calendar.planning.invitations import invitations_of, join
@@ -14,6 +14,7 @@ from xiqiao.core.db import db
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Post
 from xiqiao.members.posts.actions import WHOLE_POSTS, withdraw_post
+from xiqiao.resources.models import Lecturer
 
 SIGN_UP_AGAIN = "时间改了，要来的请再报一次名。"
 REPLY_AGAIN = "时间改了，请再回复一次。您原来回复的是参加。"
@@ -148,9 +149,10 @@ def test_reply_becomes_a_sign_up_at_a_joint_day_and_declining_names_her(visitor)
     assert states(joint) == {"何炳坤": "confirmed"}
     put_off(joint, soon(41))
     put_off(loaded(joint.id), DAY, "14:30", "20:00")
+    enter(loaded(joint.id), people.enrol("陆甲").name)  # of the host
     clerk, path = visitor("feng"), f"/calendar/events/{joint.id}"
     page = clerk.open(path)
-    assert "何炳坤报的名就不算了" in page
+    assert "不参加，何炳坤报的名就不算了" in page
     response = clerk.post(f"{path}/invitation", **page.fields_of_button(f"{path}/invitation", act="decline"))
     assert "请告诉本人：何炳坤" in clerk.open(response.location)
     card = visitor().open(card_path())
@@ -170,3 +172,13 @@ def test_withdrawn_post_frees_the_seat(app, context):
         db.session.commit()
     db.session.expire_all()
     assert [row.state.value for row in rows(SignUp, event)] == ["skipped", "confirmed"]
+
+
+def test_lecturers_reply_takes_no_seat(context):
+    lecturer = one(Lecturer, name="马志远")
+    lecturer.member_id = member("麦小苗").id
+    event = published(day=soon(3), wants_reply=True, lecturer=lecturer)
+    for name in ("麦小苗", "何炳坤"):
+        answer(event, name)
+    edit(event, audience=Audience.OPEN, capacity=1)
+    assert states(event) == {"何炳坤": "confirmed"}
