@@ -210,6 +210,12 @@ def test_backups_owned_by_another_user_are_not_reported_as_missing(run, well, se
     assert "还没有备份" not in output
 
 
+def test_demo_without_a_backup_gets_only_a_warning_although_its_story_began_long_ago(well, context, settings):
+    never_a_backup(well, settings)
+    db.session.get_one(Installation, 1).demo = True
+    assert levels("备份") == ["warn"]
+
+
 def test_doctor_warns_when_backups_share_the_disk_with_the_data(well, context, settings):
     assert levels("备份磁盘") == ["warn"]
     shutil.rmtree(settings.backups)  # as before the first night
