@@ -86,6 +86,29 @@ def test_switch_to_sign_up_and_back_keeps_the_last_word_of_each_member(restore, 
     assert [state in words for state in (f"{AWAY} 线上参加", "何炳坤 参加", "麦小苗 未回复")] == [True] * 3, words
 
 
+def test_guests_replies_to_a_joint_day_with_sign_up_return_with_a_restore(restore, in_db, visitor):
+    with in_db:
+        hush()
+        own = published("东一", **ONLINE_DAY)
+        answer(own, AWAY, is_online=True)
+        answer(own, "麦小苗")
+        joint = published("西一", audience=["西一", "东一"], co_holders=[unit("东一")], **ONLINE_DAY).id
+        page, own_page = f"/calendar/events/{joint}", f"/calendar/events/{own.id}"
+        away, seated = (f"{card_path(name)}/events/{joint}" for name in (AWAY, "麦小苗"))
+    visitor("lin").fill_in(f"{page}/edit", audience="open", capacity="1")
+    press(visitor("feng"), page, "invitation", act="join")
+    backup = in_db(create_backup)
+    press(visitor(), seated, "withdrawal")
+    press(visitor(), away, "sign-up")
+    restore(backup)
+    clerk = visitor("feng")
+    words = clerk.open(f"{page}/replies").words
+    assert ("麦小苗 东一 已报名 第 1 号" in words, AWAY in words) == (True, False), words
+    press(clerk, page, "invitation", act="decline")
+    words = clerk.open(f"{own_page}/replies").words
+    assert (f"{AWAY} 线上参加" in words, "麦小苗 参加" in words) == (True, True), words
+
+
 def test_edited_download_beside_a_series_and_over_new_year_doubles_nothing(restore, in_db, visitor):
     year = today().year + 1
 
