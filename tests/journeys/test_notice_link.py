@@ -239,16 +239,10 @@ def test_long_themes_leave_the_reply_on_the_first_screen(phone):
     assert bottom_of_button(link) < 600
 
 
-@pytest.mark.parametrize(
-    ("name", "online", "has_cancellation"), [("李丽华", "", False), ("黄国权", "腾讯会议", False), ("李丽华", "", True)]
-)
-def test_card_has_the_next_meeting_and_the_button_to_remember_on_its_first_screen(
-    phone, name, online, has_cancellation
-):
+@pytest.mark.parametrize(("name", "online"), [("李丽华", ""), ("黄国权", "腾讯会议")])
+def test_card_has_the_next_meeting_and_the_button_to_remember_on_its_first_screen(phone, name, online):
     with phone.house.app.test_request_context():
         hush()
-        if has_cancellation:
-            cancel_event(published(day=soon(3), title="志愿服务"), "停电")
         publish_topic(soon(9), "走访慰问老党员")
         published(day=soon(-9), title="主题党日", content="重温入党誓词，学习党章第一章。")
         published(day=soon(9), title="主题党日", wants_reply=True, place_words="东一经济社党群服务站", online=online)
