@@ -7,6 +7,7 @@ from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import answered, begun
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import made_ready, ready
+from tests.meetings.village import SIGN, begin_jointly, build_village, joint_minutes
 from tests.support.actions import confirm, reopen, void
 from tests.support.cast import account
 from xiqiao.core.clock import now
@@ -65,6 +66,19 @@ def test_no_is_refused_if_further_words_went_since_the_page_was_shown(feng, visi
     rewritten(Clerk(visitor("zhou"), EDITOR), "修路用六万元。")
     assert "刚刚又删改过" in feng.press(NO).page
     assert is_asked(feng.open(EDITOR))
+
+
+@pytest.mark.parametrize(("answer", "is_readable"), [(YES, False), (NO, True)])
+def test_papers_of_a_void_record_follow_the_answer_of_its_joint_meeting(visitor, in_db, answer, is_readable):
+    in_db(build_village)
+    su = begin_jointly(visitor, joint_minutes(more="三、住在东街八号的陈伯来旁听。")).press(SIGN).press("登记签字并定稿")
+    su.visitor.fill_in("/meetings/3/void", reason="没有参加")
+    for key in (1, 2):
+        su.visitor.fill_in(f"/meetings/{key}/reopening", reason="更正")
+    rewritten(su, joint_minutes()).press(answer)
+    for path in ("/meetings/3/documents", "/meetings/3/documents/print", "/meetings/3/documents/record"):
+        readers = ["东街八号" in visitor(login).client.get(path).text for login in ("ji", "zhou")]
+        assert readers == [is_readable, True], path
 
 
 def joint_pair():
