@@ -9,13 +9,14 @@ from tests.meetings.helpers import loaded
 from tests.meetings.ready import made_ready, ready
 from tests.meetings.village import SIGN, begin_jointly, build_village, joint_minutes
 from tests.support.actions import confirm, reopen, void
-from tests.support.cast import account
+from tests.support.cast import account, unit
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.tasks.actions import give_task
 from xiqiao.meetings.workflow.old_words import OldWords, answer_old_words
+from xiqiao.meetings.yearbook.actions import submit_yearbook
 from xiqiao.operations.schema import MIGRATIONS
 
 EDITOR = "/meetings/1/minutes"
@@ -71,7 +72,9 @@ def test_no_is_refused_if_further_words_went_since_the_page_was_shown(feng, visi
 @pytest.mark.parametrize(("answer", "is_readable"), [(YES, False), (NO, True)])
 def test_papers_of_a_void_record_follow_the_answer_of_its_joint_meeting(visitor, in_db, answer, is_readable):
     in_db(build_village)
-    su = begin_jointly(visitor, joint_minutes(more="三、住在东街八号的陈伯来旁听。")).press(SIGN).press("登记签字并定稿")
+    su = (
+        begin_jointly(visitor, joint_minutes(more="三、住在东街八号的陈伯来旁听。")).press(SIGN).press("登记签字并定稿")
+    )
     su.visitor.fill_in("/meetings/3/void", reason="没有参加")
     for key in (1, 2):
         su.visitor.fill_in(f"/meetings/{key}/reopening", reason="更正")
@@ -100,6 +103,20 @@ def test_record_that_was_never_final_is_asked_about_the_version_of_another(conte
     answer_old_words(loaded(own_id), closes=True, by=account("lin"), at=now())
     confirm(loaded(own_id))
     assert loaded(other_id).versions[0].closes_old_words is True
+
+
+@pytest.mark.parametrize("closes", [True, False])
+def test_submitted_yearbook_follows_the_answer_about_a_record_that_was_voided_since(visitor, in_db, closes):
+    with in_db:
+        other_id, own_id = joint_pair()
+        unit_id, year = unit("东一").id, loaded(other_id).day.year
+        submit_yearbook(unit("东一"), year, b"book", by=account("feng"), at=now())
+        void(loaded(other_id), "记错了")
+        loaded(own_id).sitting.items[0].text = "改过了。"
+        answer_old_words(loaded(own_id), closes=closes, by=account("lin"), at=now())
+    path = f"/meetings/books/{unit_id}/submission.docx?year={year}"
+    visitor("ji").open(path, status=403 if closes else 200)
+    visitor("zhou").open(path, status=200)
 
 
 def test_answer_in_a_first_draft_leaves_alone_what_a_finished_correction_closed(context):
