@@ -11,7 +11,7 @@ from tests.meetings.helpers import committed, kinds_of, loaded, outlined, starte
 from tests.meetings.ready import finalised, made_ready
 from tests.members.people import appoint
 from tests.support.actions import confirm, reopen, restore, start_record, void
-from tests.support.cast import member, unit
+from tests.support.cast import account, member, unit
 from tests.support.days import ago
 from xiqiao.calendar.models import EventState, Whose
 from xiqiao.core.clock import now
@@ -21,6 +21,7 @@ from xiqiao.meetings.records.corrections import change_facts
 from xiqiao.meetings.records.creation import stored_outline
 from xiqiao.meetings.records.roll_refresh import pending_roll_changes
 from xiqiao.meetings.records.shared_content import _shared_differences, changed_shared_labels
+from xiqiao.meetings.workflow.old_words import answer_old_words
 from xiqiao.members.models import Post, PostKind
 
 LIFE, COMMITTEE = "life_meeting", "committee_meeting"
@@ -96,6 +97,7 @@ def test_page_says_why_the_record_is_reopened_and_members_read_nothing_new(visit
     with in_db:
         _, other = void_beside_a_draft()
         loaded(other).sitting.items[-1].decision = "明年再议。"
+        answer_old_words(loaded(other), closes=False, by=account("lin"), at=now())
         void(loaded(other), "没有参加")
     feng = visitor("feng")
     feng.post("/meetings/1/restoration")
