@@ -1,6 +1,6 @@
 """Queries for the units that the pages of records and duties offer or name."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 
 from sqlalchemy import Select, exists, func, or_, select
@@ -51,7 +51,7 @@ def only_branch(account: Account) -> Unit | None:
     return unit if unit.form in BRANCH_FORMS else None
 
 
-def names_looked_after(account: Account) -> dict[int, str]:
+def names_looked_after(account: Account) -> Mapping[int, str]:
     """Map the ids of `local_units_looked_after` to their short names; empty for the staff of a single branch."""
     if not serves_several_branches(account):
         return {}
