@@ -32,9 +32,9 @@ def test_vote_card_shows_the_result_only_after_the_vote_is_entered(visitor):
 
 
 @pytest.mark.parametrize("name", ["", "刘新苗"])
-def test_decisions_on_probation_are_unfolded_only_if_the_text_names_a_probationer(visitor, in_db, name):
+def test_decisions_on_probation_are_unfolded_only_if_the_passage_names_a_probationer(visitor, in_db, name):
     in_db(lambda: probationer("刘新苗", "2024-09-01", short="东一"))
-    clerk = begun(visitor, f"{name}宣读了申请。\n{VOTE}")
+    clerk = begun(visitor, VOTE.replace("\n", f"\n{name}宣读了申请。\n"))
     in_sight = [
         words_of(button)[2:].partition("：")[0] for button in clerk.tree.xpath("//*[@class='kinds']/*[@href or @name]")
     ]
