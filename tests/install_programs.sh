@@ -20,7 +20,6 @@ lacks() {
 find_missing() {
   packages="" untested=""
   has make || lacks make "" ""
-  "${PYTHON:-python3}" -c "import ensurepip, venv" 2>/dev/null || lacks python3-venv "" ""
   # The browser without windows takes a third less processor time.
   has "${CHROMIUM:-}" chromium-headless-shell chromium chromium-browser google-chrome ||
     lacks "chromium-headless-shell|chromium|chromium-browser" "journeys in Chromium" "Chromium 浏览器中的测试"
@@ -36,8 +35,6 @@ find_missing() {
   has pdftotext || lacks poppler-utils "the text of printed pages" "核对打印内容的测试"
   { has nginx /usr/sbin/nginx && has openssl; } || lacks "nginx openssl" "journeys through a gateway" "经过网关的测试"
   has calcurse || lacks calcurse "calendar feeds read by calcurse" "用 calcurse 读取订阅日历的测试"
-  # For `make lint`, which says itself when it is missing. Debian's own: later ones read no .eslintrc.json.
-  has /usr/share/nodejs/eslint/bin/eslint.js || lacks eslint "" ""
   [[ "$(fc-list 2>/dev/null)" =~ Noto.*CJK|WenQuanYi ]] ||
     lacks "fontconfig fonts-noto-cjk" "layout with a Chinese font" "使用中文字体的排版检查"
 }

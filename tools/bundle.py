@@ -23,7 +23,7 @@ from pathlib import Path
 from zipfile import ZipFile
 
 from cabarchive import CabArchive, CabFile
-from interpreter import VERSION, delete, digest, unpack_interpreter
+from interpreter import VERSIONS, delete, digest, unpack_interpreter
 from packaging.markers import Marker, default_environment
 from set_up import ROOT, vendor_entries
 
@@ -71,8 +71,12 @@ class Platform:
     def is_windows(self) -> bool:
         return self.facts["os_name"] == "nt"
 
+    @property
+    def python(self) -> str:
+        return VERSIONS[self.conda_name]
+
     def needs(self, marker: str | None) -> bool:
-        versions = {"python_version": VERSION, "python_full_version": f"{VERSION}.0"}
+        versions = {"python_version": self.python, "python_full_version": f"{self.python}.0"}
         cpython = {"implementation_name": "cpython", "platform_python_implementation": "CPython"}
         return marker is None or Marker(marker).evaluate({**default_environment(), **versions, **cpython, **self.facts})
 
@@ -159,7 +163,7 @@ def write_sums(folder: Path) -> None:
 def fill_environment(folder: Path, platform: Platform, project: Path) -> None:
     """Make the folder that becomes `.venv`. It holds no absolute path, so it works wherever it is unpacked."""
     unpack_interpreter(platform.conda_name, folder)
-    packages = folder / ("Lib" if platform.is_windows else f"lib/python{VERSION}") / "site-packages"
+    packages = folder / ("Lib" if platform.is_windows else f"lib/python{platform.python}") / "site-packages"
     install_packages(platform, packages)
     # docxtpl is under the LGPL 2.1, whose text its wheel lacks. That of cabarchive has it.
     lgpl = next(file for file in metadata.files("cabarchive") or () if file.name == "LICENSE")
@@ -191,8 +195,8 @@ def install_packages(platform: Platform, target: Path) -> None:
         pins = Path(scratch) / "pins.txt"
         pins.write_text("".join(pin for pin, marker in locked() if platform.needs(marker)), "utf-8")
         pip = [sys.executable, "-m", "pip", "--disable-pip-version-check", "install", "--no-compile", "--no-deps"]
-        wheels = ["--require-hashes", "--only-binary=:all:", "--implementation=cp", f"--python-version={VERSION}"]
-        tags = [f"--platform={tag}" for tag in platform.tags]
+        wheels = ["--require-hashes", "--only-binary=:all:", "--implementation=cp"]
+        tags = [f"--python-version={platform.python}", *(f"--platform={tag}" for tag in platform.tags)]
         command = [*pip, *wheels, *tags, "--target", str(target), "-r", str(pins)]
         process = subprocess.run(command, capture_output=True, text=True, check=False)
     if process.returncode:

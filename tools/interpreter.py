@@ -21,7 +21,8 @@ import rattler
 from rattler.package_streaming import extract
 from set_up import ROOT
 
-VERSION = "3.12"
+#: Python's version, by conda's name of the platform. The channel offered no 3.15 for Windows when the lock was made.
+VERSIONS = {"linux-64": "3.15", "linux-aarch64": "3.15", "win-64": "3.14"}
 CHANNEL = "https://conda.anaconda.org/conda-forge"
 LOCK = ROOT / "python.lock"
 DOWNLOADS = ROOT / "dist/downloads"
@@ -31,8 +32,8 @@ LINUX = {"__unix": "0", "__linux": "4.19", "__glibc": "2.28"}
 SYSTEMS = {"linux-64": LINUX, "linux-aarch64": LINUX, "win-64": {"__win": "10"}}
 #: Packages for compilers, windows, terminals and modules that we do not use. Windows 10 has `ucrt` itself.
 UNUSED_PACKAGES = {
-    "_openmp_mutex", "ld_impl_linux-64", "ld_impl_linux-aarch64", "libgcc-ng", "libgomp", "libnsl", "libpython",
-    "libxcrypt", "ncurses", "readline", "tk", "tzdata", "ucrt", "vc", "vcomp14", "zstd",
+    "_openmp_mutex", "ld_impl_linux-64", "ld_impl_linux-aarch64", "libedit", "libgcc-ng", "libgomp", "libnsl",
+    "libpython", "libxcrypt", "ncurses", "readline", "tk", "tzdata", "ucrt", "vc", "vcomp14",
 }  # fmt: skip
 #: Files of the other packages that only compilers and windows need. Without `_wmi`, Python asks Windows for its version
 #: in the older way, which works under Wine too.
@@ -111,7 +112,8 @@ def resolve(platform: str) -> list[rattler.RepoDataRecord]:
         rattler.GenericVirtualPackage(rattler.PackageName(name), rattler.Version(version), rattler.BuildString("0"))
         for name, version in SYSTEMS[platform].items()
     ]
-    solving = rattler.solve([channel()], [f"python={VERSION}"], platforms=[platform, "noarch"], virtual_packages=system)
+    python = f"python={VERSIONS[platform]}"
+    solving = rattler.solve([channel()], [python], platforms=[platform, "noarch"], virtual_packages=system)
     records = [record for record in asyncio.run(solving) if record.name.normalized not in UNUSED_PACKAGES]
     return sorted(records, key=lambda record: record.file_name)
 

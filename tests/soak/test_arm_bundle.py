@@ -43,5 +43,5 @@ def test_every_binary_of_the_arm_archive_loads_with_glibc_2_28_and_64_kb_pages(t
             if member.isfile() and (content := archive.extractfile(member).read()).startswith(b"\x7fELF"):
                 (tmp_path / "binary").write_bytes(content)
                 errors[member.name] = errors_of(tmp_path / "binary")
-    assert f"./bin/python{bundle.VERSION}" in errors
+    assert f"./bin/python{bundle.VERSIONS['linux-aarch64']}" in errors
     assert {name: reasons for name, reasons in errors.items() if reasons} == {}

@@ -30,7 +30,7 @@ MARKERS = {
     "sys_platform == 'win32'": {"Linux": False, "Windows": True},
     "platform_system == 'Linux'": {"Linux": True, "Windows": False},
     "platform_python_implementation == 'PyPy'": {"Linux": False, "Windows": False},
-    "python_full_version < '3.15'": {"Linux": True, "Windows": True},
+    "python_full_version < '3.15'": {"Linux": False, "Windows": True},
     None: {"Linux": True, "Windows": True},
 }
 
@@ -44,7 +44,7 @@ def test_dependency_markers_are_evaluated_for_the_target_platform_of_the_bundle(
 def test_bundle_needs_a_package_only_if_the_cpu_and_python_version_match_its_marker(bundle):
     markers = [marker for pin, marker in bundle.locked() if pin.startswith("pysqlite3==")]
     assert [platform.name for platform in bundle.PLATFORMS if not platform.needs(*markers)] == ["linux-aarch64"]
-    assert not any(platform.needs("python_version >= '3.14'") for platform in bundle.PLATFORMS)
+    assert not any(platform.needs("python_version < '3.14'") for platform in bundle.PLATFORMS)
 
 
 def test_each_platform_has_a_pinned_python_with_certificates_and_a_safe_sqlite(bundle):
@@ -53,7 +53,7 @@ def test_each_platform_has_a_pinned_python_with_certificates_and_a_safe_sqlite(b
         packages = interpreter.pinned(platform.conda_name)
         assert all(re.fullmatch("[0-9a-f]{64}", package["sha256"]) and package["licence"] for package in packages)
         versions = dict(package["file"].partition("/")[2].rsplit("-", 2)[:2] for package in packages)
-        assert versions["python"].startswith(f"{interpreter.VERSION}.")
+        assert versions["python"].startswith(f"{platform.python}.")
         assert "ca-certificates" in versions
         assert sqlite_finding(versions["libsqlite"]).level == "good"
 

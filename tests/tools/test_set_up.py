@@ -5,13 +5,14 @@ import os
 import shlex
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
 from tests.tools.scripts import load_script
 from xiqiao.config import ROOT
 
-HERE = "cpython-311 linux-x86_64"
+HERE = "cpython-315 linux-x86_64"
 
 
 @pytest.fixture
@@ -35,7 +36,7 @@ def set_up(tmp_path, monkeypatch):
 
 def stand_in(set_up, has_pip):
     """For the environment's Python: says what it is, and whether it has pip."""
-    set_up.PYTHON.write_text(f'#!/bin/sh\n[ "$1" = -m ] && exit {int(not has_pip)}\necho {HERE}\n')
+    set_up.PYTHON.write_text(f'#!/bin/sh\ncase "$2" in "import pip"*) exit {int(not has_pip)};; esac\necho {HERE}\n')
     set_up.PYTHON.chmod(0o755)
 
 
@@ -48,7 +49,7 @@ def stand_in(set_up, has_pip):
         (True, None, ["install"]),  # interrupted while it installed packages
         (True, "earlier-lock", ["install"]),  # as set-up wrote it once
         (True, f"earlier-lock {HERE}", ["install"]),
-        (True, "earlier-lock cpython-311 linux-aarch64", ["made anew", "install"]),  # copied from another machine
+        (True, "earlier-lock cpython-315 linux-aarch64", ["made anew", "install"]),  # copied from another machine
     ],
 )
 def test_virtualenv_is_reused_unless_it_is_broken(set_up, has_pip, stamp, done):
@@ -60,6 +61,13 @@ def test_virtualenv_is_reused_unless_it_is_broken(set_up, has_pip, stamp, done):
     assert set_up.done == done
     set_up.install(ROOT / "requirements.txt")
     assert set_up.done == done, "a second call changes nothing"
+
+
+@pytest.mark.parametrize(("oldest", "is_kept"), [((3, 0), True), ((4, 0), False)])
+def test_virtualenv_of_an_older_python_is_not_kept(set_up, monkeypatch, oldest, is_kept):
+    monkeypatch.setattr(set_up, "PYTHON", Path(sys.executable))
+    monkeypatch.setattr(set_up, "OLDEST_PYTHON", oldest)
+    assert set_up.works() is is_kept
 
 
 @pytest.mark.parametrize(
@@ -81,12 +89,12 @@ def test_a_failed_installation_names_its_likely_cause(set_up, said, sentence):
 def test_old_python_gets_an_error_message_in_both_languages():
     """Python 3.10 has no `tomllib`, and 3.6, which CentOS 7 has, no `from __future__ import annotations`."""
     script = ROOT / "tools/set_up.py"
-    old = "import runpy, sys; sys.version_info = (3, 10); sys.modules['tomllib'] = None; "
+    old = "import runpy, sys; sys.version_info = (3, 14); sys.modules['tomllib'] = None; "
     program = f"{old}runpy.run_path({str(script)!r}, run_name='__main__')"
     done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=False)
     assert done.returncode == 1
-    assert done.stderr.startswith("需要 Python 3.11 或更新版本")
-    assert "\nPython 3.11 or later is needed" in done.stderr
+    assert done.stderr.startswith("需要 Python 3.15 或更新版本")
+    assert "\nPython 3.15 or later is needed" in done.stderr
     source = script.read_text("utf-8")
     ast.parse(source, feature_version=(3, 6))
     assert "from __future__" not in source
