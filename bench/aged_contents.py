@@ -3,8 +3,6 @@
 Photographs are stand-ins of 1 KB, and an earlier backup is only its manifest. Memory depends on their number alone.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Sequence

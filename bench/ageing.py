@@ -4,8 +4,6 @@ Each branch holds a party day and a 支委会 a month, and each 党小组 its me
 200 is missing. Events, attendance and entries of the audit log come with them. `bench.aged_contents` adds the rest.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta

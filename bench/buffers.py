@@ -1,7 +1,5 @@
 """Count of the buffers that PostgreSQL reads for a page. It shows a bad plan, whatever the machine's load."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from sqlalchemy import Connection, Engine, event

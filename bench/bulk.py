@@ -1,7 +1,5 @@
 """Rows by the thousand, as an import would leave them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import islice
 from typing import Any

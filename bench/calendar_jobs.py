@@ -1,7 +1,5 @@
 """The jobs of `bench.locks` that plan or move the events of many branches, with the worker's part of them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import timedelta
 

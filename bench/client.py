@@ -1,7 +1,5 @@
 """A small browser: one keep-alive connection, its cookies, the token of its page."""
 
-from __future__ import annotations
-
 import gzip
 import io
 import re

@@ -1,7 +1,5 @@
 """People of the generated township who have opened no page yet."""
 
-from __future__ import annotations
-
 import secrets
 from datetime import date
 

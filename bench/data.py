@@ -1,7 +1,5 @@
 """An installation of its own, filled with invented data: the township a year on (scale 1), or ten of them."""
 
-from __future__ import annotations
-
 import os
 import secrets
 import shutil

@@ -1,7 +1,5 @@
 """Copies of an installation on either engine. ENGINE=postgresql chooses the engine of `make bench`."""
 
-from __future__ import annotations
-
 import os
 import secrets
 import shutil

@@ -3,8 +3,6 @@
 The first run makes the data in that folder. SCALE, ROUNDS, REQUESTS, ONLY and ENGINE work as in `make bench`.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

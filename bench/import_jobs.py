@@ -1,7 +1,5 @@
 """The jobs of `bench.locks` that import a list and roll it back. Ten times the usual size is a large township's."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, timedelta
 from itertools import cycle, islice

@@ -4,8 +4,6 @@ Somebody else saves meanwhile: how long that takes at most is what the office's 
 The real server and the real worker, each a process of its own; ROWS=2000 is quicker.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import re

@@ -5,8 +5,6 @@ the clock, and in CPU seconds, which leave out the disk and PostgreSQL's own wor
 on SQLite only. ENGINE=postgresql chooses the engine; see --help for the other options.
 """
 
-from __future__ import annotations
-
 import argparse
 import cProfile
 import shutil

@@ -1,7 +1,5 @@
 """Matters by the thousand: 1,000 at scale 1, a hundred times as many at scale 10; one of twenty is open."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from functools import cache

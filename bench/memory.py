@@ -5,8 +5,6 @@ and ROWS=0 omits it. The last step stands for long use: it opens every kind of p
 With FOLDER it measures a copy of that demonstration.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import sys

@@ -1,7 +1,5 @@
 """Rounds of 星级评定 as large as the town's, and ten times that: told in verbs, but for their thousands of marks."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Iterator, Sequence
 from datetime import date

@@ -1,7 +1,5 @@
 """The rows of the table: who asks for what. Later features add theirs here."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Fifty judges who save at once: how long each waits for a response, and whether a mark is lost."""
 
-from __future__ import annotations
-
 import random
 import threading
 import time

@@ -1,7 +1,5 @@
 """Splitting of a scanned minute book while a judge saves marks: `python -m bench.scans`."""
 
-from __future__ import annotations
-
 import random
 import time
 from concurrent.futures import ThreadPoolExecutor, wait

@@ -1,7 +1,5 @@
 """What the benchmark's server serves: the intranet, and beside it the yardsticks in the same process."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

@@ -3,8 +3,6 @@
 `python -m bench.starting` measures this alone; XIQIAO_PROCESSES=2 measures it with two web processes.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import re

@@ -4,8 +4,6 @@
 With FOLDER it measures a copy of that demonstration. `make bench` has the autosave and a judge's mark.
 """
 
-from __future__ import annotations
-
 import sys
 from collections import Counter
 from datetime import timedelta

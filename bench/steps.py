@@ -1,7 +1,5 @@
 """Steps of the jobs that `bench.locks` measures: requests that are prepared now, and sent when they are timed."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Generator, Iterable, Sequence
 from io import BytesIO
@@ -14,7 +12,7 @@ from tests.support.visitor import Visitor
 from xiqiao.core.app import Intranet
 from xiqiao.jobs.worker import run_next_job
 
-Steps = Generator[tuple[str, Callable[[], object]], None, None]
+Steps = Generator[tuple[str, Callable[[], object]]]
 
 
 class Job(NamedTuple):

@@ -3,8 +3,6 @@
 With FOLDER it measures copies of that demonstration.
 """
 
-from __future__ import annotations
-
 import sys
 from collections import defaultdict
 from collections.abc import Callable, Sequence

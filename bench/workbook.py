@@ -1,7 +1,5 @@
 """CPU time of writing a large workbook, with a digest of its XML: `python -m bench.workbook`."""
 
-from __future__ import annotations
-
 import time
 from datetime import date, timedelta
 from decimal import Decimal

@@ -1,7 +1,5 @@
 """Baselines for pages: a response without Flask, Flask's own cheapest one, and a plain page of 50 rows."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import Any
 

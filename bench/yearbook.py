@@ -3,8 +3,6 @@
 With CHECKOUT, the code in that folder is measured first, for a comparison in the same run.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import subprocess

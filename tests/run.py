@@ -1,7 +1,5 @@
 """Run pytest in as many workers as fit. The make targets choose their tests through its options."""
 
-from __future__ import annotations
-
 import signal
 import subprocess
 import sys

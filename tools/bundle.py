@@ -7,8 +7,6 @@ machine's disk. They unpack it into `.venv`, where the services of earlier bundl
 Arguments name the kinds of machines; without any, all are built.
 """
 
-from __future__ import annotations
-
 import io
 import re
 import shutil

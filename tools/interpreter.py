@@ -5,8 +5,6 @@
 CONDA_CHANNEL names a mirror of the channel.
 """
 
-from __future__ import annotations
-
 import asyncio
 import hashlib
 import os

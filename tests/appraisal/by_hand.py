@@ -26,7 +26,7 @@ def stood(name, totals, **more):
 def star_rules(*quotas, basis=Basis.BOTH, **more):
     """Return `PLAIN` with these quotas, and no steps that break ties."""
     thresholds = (None,) * 3 if basis is Basis.QUOTA else map(Decimal, (90, 80, 70))
-    stars = map(Star, (5, 4, 3), thresholds, quotas or (None,) * 3)
+    stars = map(Star, (5, 4, 3), thresholds, quotas or (None,) * 3, strict=False)
     return RoundRules(stars=tuple(stars), basis=basis, ties=(), **more)
 
 

@@ -98,7 +98,7 @@ def pages_behind(visitor, read_by_any):
         for link in map(unescape, re.findall(r'<a [^>]*href="(/[^"#]*)', html)):
             try:
                 endpoint, _ = routes.match(link.partition("?")[0], "GET")
-            except (HTTPException, RequestRedirect):
+            except HTTPException, RequestRedirect:
                 continue
             if endpoint not in known:
                 known.add(endpoint)

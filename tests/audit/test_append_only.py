@@ -1,7 +1,5 @@
 """The log is append-only by the database itself, on both engines; and what an insider does anyway is named."""
 
-from __future__ import annotations
-
 import re
 import sqlite3
 from contextlib import closing

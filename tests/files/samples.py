@@ -1,7 +1,5 @@
 """Pictures and PDF files to upload."""
 
-from __future__ import annotations
-
 import io
 
 from PIL import Image

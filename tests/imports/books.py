@@ -1,7 +1,5 @@
 """Workbooks as clerks have them, made for a test."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 from collections.abc import Callable, Mapping, Sequence

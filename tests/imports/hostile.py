@@ -3,8 +3,6 @@
 Each maker takes a random generator and returns a file; its name says what kind.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import zipfile

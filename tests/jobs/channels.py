@@ -1,7 +1,5 @@
 """A stand-in for apprise, as `jobs/channels.py` uses it. `test_channels.py` tries the library itself."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from types import SimpleNamespace
 from typing import Any

@@ -1,7 +1,5 @@
 """Waiting for workers in other threads and processes."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Messages to the office's channels: after the commit, again after a refusal, never twice."""
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 from unittest.mock import Mock

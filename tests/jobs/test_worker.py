@@ -1,7 +1,5 @@
 """Jobs: after the action, again after a failure, never by two workers at once."""
 
-from __future__ import annotations
-
 import re
 import time
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """The worker as a process that is told to stop. One that is killed: tests/imports/batches/test_killed.py."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 import pytest

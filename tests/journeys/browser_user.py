@@ -6,8 +6,6 @@ host ends the story. At each step the page must not scroll sideways, and axe-cor
 With `PHOTOGRAPHS=1` each step is photographed (tests/screenshots); the last pages of a story that fails always are.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import secrets

@@ -1,7 +1,5 @@
 """Typing as people do, with an input method, and photographs to upload."""
 
-from __future__ import annotations
-
 import io
 import re
 

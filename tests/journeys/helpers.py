@@ -1,7 +1,5 @@
 """Options for starting Chromium, and the key under which a test keeps its browser users."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.journeys.browser_user import BrowserUser

@@ -1,7 +1,5 @@
 """A stand-in for the answer of `shutil.disk_usage`."""
 
-from __future__ import annotations
-
 from collections import namedtuple
 
 Disk = namedtuple("Disk", "total used free")

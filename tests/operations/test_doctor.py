@@ -1,7 +1,5 @@
 """Each finding of `xiqiao doctor`, good and bad, with its exit code."""
 
-from __future__ import annotations
-
 import shutil
 from dataclasses import replace
 from datetime import timedelta

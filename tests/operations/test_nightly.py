@@ -1,7 +1,5 @@
 """The night's round, and what it sweeps up."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from unittest.mock import Mock
 

@@ -1,7 +1,5 @@
 """A full disk: the write is refused in plain words, nothing is half saved, and it goes on when there is room again."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 
 import pytest

@@ -1,7 +1,5 @@
 """Whatever comes in as a workbook: no page returns 500, the register stays as it is, no refusal takes long."""
 
-from __future__ import annotations
-
 import io
 import random
 

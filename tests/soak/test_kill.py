@@ -1,7 +1,5 @@
 """kill -9 in the middle of writes: what was confirmed is there, once and whole; the chain holds; it starts again."""
 
-from __future__ import annotations
-
 import random
 
 from sqlalchemy import select

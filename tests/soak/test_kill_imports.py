@@ -1,7 +1,5 @@
 """kill -9 at any moment of an import: the register has all of the batch or nothing of it, and the work goes on."""
 
-from __future__ import annotations
-
 import random
 import time
 from functools import partial

@@ -1,7 +1,5 @@
 """kill -9 while minutes save themselves: what got 已保存 is there, whole; of what was not, all or nothing."""
 
-from __future__ import annotations
-
 import random
 import re
 from urllib.parse import urlencode

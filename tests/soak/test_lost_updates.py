@@ -1,7 +1,5 @@
 """Eight writers read, then write: nobody's update is lost, on either engine, between threads and between processes."""
 
-from __future__ import annotations
-
 import os
 import threading
 from collections import Counter

@@ -1,7 +1,5 @@
 """Fifty people tap 报名 in the same moment, each with a personal card: places are given once, on either engine."""
 
-from __future__ import annotations
-
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor

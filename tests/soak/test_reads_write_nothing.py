@@ -3,8 +3,6 @@
 The database refuses the rest. That every page keeps to it is seen by those who walk all routes (test_authority.py).
 """
 
-from __future__ import annotations
-
 import pytest
 from sqlalchemy import select, text
 from sqlalchemy.exc import DBAPIError

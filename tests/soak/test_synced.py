@@ -1,7 +1,5 @@
 """Both engines are set to have a write on the disk before they commit it."""
 
-from __future__ import annotations
-
 import pytest
 
 from xiqiao.core.db import db

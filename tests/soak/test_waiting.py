@@ -1,7 +1,5 @@
 """A writer that does not let go makes others wait, then say so; readers notice nothing."""
 
-from __future__ import annotations
-
 import threading
 from contextlib import contextmanager
 from datetime import timedelta

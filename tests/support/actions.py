@@ -5,7 +5,7 @@ For example: `cancel_event(event, "台风")`. Where it matters, a test passes `b
 
 from collections.abc import Callable
 from functools import wraps
-from typing import Any, TypeVar
+from typing import Any
 
 from xiqiao.calendar.events import actions as events
 from xiqiao.core.clock import now
@@ -14,10 +14,8 @@ from xiqiao.meetings.records import creation
 from xiqiao.meetings.tasks import actions as tasks
 from xiqiao.meetings.workflow import actions as transitions
 
-T = TypeVar("T")
 
-
-def usual(action: Callable[..., T]) -> Callable[..., T]:
+def usual[T](action: Callable[..., T]) -> Callable[..., T]:
     """Return the action with defaults for `by` and `at`."""
 
     @wraps(action)

@@ -1,7 +1,5 @@
 """Find the installed browsers. None is ever downloaded."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,9 +1,6 @@
 """Look up rows by their values, and the demo's people and units by login or name."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
-from typing import TypeVar
 
 from sqlalchemy import bindparam, select
 from sqlalchemy.orm import joinedload
@@ -15,19 +12,18 @@ from xiqiao.core.db import db
 from xiqiao.members.models import Member
 from xiqiao.organisation.models import Unit
 
-T = TypeVar("T")
 #: These statements are built once, since tests run them thousands of times.
 UNIT = select(Unit).where(Unit.short_name == bindparam("name"))
 ACCOUNT = select(Account).where(Account.login == bindparam("login")).options(joinedload(Account.unit))
 
 
-def only(rows: Iterable[T], wanted: str) -> T:
+def only[T](rows: Iterable[T], wanted: str) -> T:
     found = list(rows)
     assert len(found) == 1, f"{len(found)} rows for {wanted}; the cast is in xiqiao/demo"
     return found[0]
 
 
-def one(model: type[T], **values: object) -> T:
+def one[T](model: type[T], **values: object) -> T:
     """Return the only row with these values: `one(Theme, name="主题党日")`."""
     return only(db.session.scalars(select(model).filter_by(**values)), f"{model.__name__} {values}")
 

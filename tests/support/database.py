@@ -2,7 +2,6 @@
 
 import hashlib
 from collections.abc import Callable
-from typing import TypeVar
 
 from flask.ctx import AppContext
 from sqlalchemy import func, inspect, select
@@ -12,8 +11,6 @@ from xiqiao.core.app import Intranet
 from xiqiao.core.db import Base, db
 from xiqiao.core.storage.undo import COUNTERS, NOT_RESTORED
 
-T = TypeVar("T")
-
 
 class InDatabase:
     """Application context that commits at its end. Use `with in_db:`, or `in_db(act)`, which returns the result."""
@@ -22,7 +19,7 @@ class InDatabase:
         self.app = app
         self.contexts: list[AppContext] = []
 
-    def __call__(self, act: Callable[[], T]) -> T:
+    def __call__[T](self, act: Callable[[], T]) -> T:
         with self:
             return act()
 

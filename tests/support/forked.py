@@ -1,7 +1,5 @@
 """Fork the test process. A newly started process would need seconds to import the program."""
 
-from __future__ import annotations
-
 import os
 import sys
 import time

@@ -1,7 +1,5 @@
 """Tables of cases, and the settings of a test run."""
 
-from __future__ import annotations
-
 import re
 import sys
 from functools import cache

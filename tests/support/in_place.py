@@ -5,8 +5,6 @@ write-ahead log, and makes each connection drop its cached rows. The file can th
 transaction is open and the schema is unchanged.
 """
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 from typing import Any

@@ -60,7 +60,7 @@ def _limit(folder: Path, *names: str) -> float:
     """Return the number in these files, divided by its period if one follows; infinity if there is no limit."""
     try:
         amount, *period = (int(word) for name in names for word in (folder / name).read_text().split())
-    except (OSError, ValueError):  # no such file, or "max"
+    except OSError, ValueError:  # no such file, or "max"
         return inf
     return amount / (period[0] if period else 1) if amount > 0 else inf
 

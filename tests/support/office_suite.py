@@ -1,7 +1,5 @@
 """Open our documents in LibreOffice, to calculate their formulas and lay out their pages."""
 
-from __future__ import annotations
-
 import io
 import os
 import shutil

@@ -3,8 +3,6 @@
 `o` means allowed, and `.` refused. Each cell is checked with the same function that views and templates call.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cache
 from itertools import groupby

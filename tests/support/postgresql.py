@@ -1,7 +1,5 @@
 """A PostgreSQL server for one run of the tests, started from the programs that are installed here."""
 
-from __future__ import annotations
-
 import os
 import pwd
 import shutil

@@ -4,8 +4,6 @@ Starting Python and its libraries takes a fifth of a second, thirty times as lon
 subprocesses' limits starts them with `pytest.mark.usefixtures("programs_started")`.
 """
 
-from __future__ import annotations
-
 import json
 import warnings
 from pathlib import Path

@@ -4,8 +4,6 @@ It also inspects every page that it receives. The test fails if a page does not 
 wrong title, duplicate ids, an unlabelled control, inline code or untranslated English.
 """
 
-from __future__ import annotations
-
 import re
 import secrets
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Contents of the bundle; `tests/soak/test_bundles.py` builds and starts it."""
 
-from __future__ import annotations
-
 import importlib
 import re
 import shutil

@@ -1,7 +1,5 @@
 """The independent verifier, on exports of real chains and on what somebody made of them."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

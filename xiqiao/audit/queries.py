@@ -45,7 +45,7 @@ def first_error(batch_size: int = 1000) -> str | None:
             number += 1
             prev = entry.hash
             db.session.expunge(entry)
-    except (TypeError, ValueError):  # SQLite accepts any text in a column of times
+    except TypeError, ValueError:  # SQLite accepts any text in a column of times
         # A whole batch fails at once, so read row by row to find the broken entry.
         return first_error(batch_size=1) if batch_size > 1 else f"第 {number} 条读不出来：存的不是日志该有的内容"
     return None

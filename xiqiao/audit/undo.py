@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from datetime import timedelta
-from typing import TypeVar
 
 from flask import url_for
 
@@ -14,7 +13,6 @@ from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.pages import offer_undo
 from xiqiao.core.storage.undo import RememberedAct, remembered, undo_remembered
 
-T = TypeVar("T")
 #: Time in which people can undo an act of their own.
 UNDO_TIME = timedelta(days=1)
 #: Hook around the undo of an act. It gets the act's subject, the function that restores the rows, and the person.
@@ -33,7 +31,7 @@ def _key_prefix(by: Person) -> str:
     return f"own:{by.id}:"
 
 
-def undoable(name: str, action: Callable[[], T], *, by: Person, about: Reference | None = None) -> T:
+def undoable[T](name: str, action: Callable[[], T], *, by: Person, about: Reference | None = None) -> T:
     """Run an action, offer to undo it on the next page, and return its result.
 
     The name is one word for the button, such as 归档, without a colon. The offer is made even if no row was changed.

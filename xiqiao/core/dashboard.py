@@ -15,7 +15,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import Enum
 from functools import cached_property, partial
-from typing import Any, TypeVar
+from typing import Any
 
 from flask import current_app, url_for
 from sqlalchemy import select
@@ -30,7 +30,6 @@ from xiqiao.core.http.errors import database_status
 from xiqiao.core.http.features import is_on, is_served
 from xiqiao.core.storage.statements import Rows, built_once
 
-_T = TypeVar("_T")
 #: Work that is overdue for longer is old. It stands behind current work, on dashboards and in the list of matters.
 _OLD_AFTER = timedelta(days=30)
 OLD_LABEL = f"逾期超过 {_OLD_AFTER.days} 天"
@@ -51,9 +50,9 @@ def is_old(due: date | None) -> bool:
     return due is not None and due < first_current_day()
 
 
-def split_by_age(rows: Iterable[_T], due: Callable[[_T], date | None]) -> list[list[_T]]:
+def split_by_age[T](rows: Iterable[T], due: Callable[[T], date | None]) -> list[list[T]]:
     """Return the current rows and then the old ones. An empty group is left out."""
-    groups: tuple[list[_T], list[_T]] = [], []
+    groups: tuple[list[T], list[T]] = [], []
     for row in rows:
         groups[is_old(due(row))].append(row)
     return [group for group in groups if group]
@@ -85,7 +84,7 @@ class TodoItem:
     url: str
     due: date | None = None
     is_first: bool = False
-    sub_items: Sequence["TodoItem"] = ()
+    sub_items: Sequence[TodoItem] = ()
     #: First deadline of the current work, if the item also holds old work.
     current_due: date | None = None
 
@@ -97,14 +96,14 @@ class TodoItem:
     def sort_key(self) -> tuple[bool, bool, date]:
         return not self.is_first, self.is_old, self.current_due or self.due or date.max
 
-    def with_deadlines(self, deadlines: Sequence[date]) -> "TodoItem":
+    def with_deadlines(self, deadlines: Sequence[date]) -> TodoItem:
         """Return the item for several jobs. It shows their first deadline, but is sorted by the first current one."""
         first_day = first_current_day()
         current = [due for due in deadlines if due >= first_day]
         item = replace(self, due=min(deadlines, default=None))
         return item.with_old_work(len(deadlines) - len(current), min(current)) if current else item
 
-    def with_old_work(self, old_count: int, current_due: date) -> "TodoItem":
+    def with_old_work(self, old_count: int, current_due: date) -> TodoItem:
         """Return the item with the number of old jobs that it holds besides current ones."""
         if not old_count:
             return self

@@ -1,13 +1,9 @@
 """Hooks, through which a package calls a later one that it may not import."""
 
 from collections.abc import Callable
-from typing import Generic, ParamSpec, TypeVar
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
-class Hook(Generic[P, T]):
+class Hook[**P, T]:
     """Function that one package declares and calls, and another implements in its `init_app`."""
 
     _function: Callable[P, T]

@@ -1,28 +1,26 @@
 """Look-ups of one row by an id from a request, which abort with 404 if it is missing."""
 
 from collections.abc import Iterable
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import Select, bindparam
 from werkzeug.exceptions import NotFound
 
 from xiqiao.core.db import LARGEST_ID, db, row_id
 
-T = TypeVar("T")
 
-
-def one_or_404(visible: Select[T], key: int) -> T:
+def one_or_404[T](visible: Select[T], key: int) -> T:
     """Return the row with this id if the query holds it. Raises NotFound."""
     return bound_or_404(with_key(visible), key)
 
 
-def with_key(visible: Select[T]) -> Select[T]:
+def with_key[T](visible: Select[T]) -> Select[T]:
     """Add the condition `id = :key`, for statements that are cached."""
     model = visible.column_descriptions[0]["entity"]
     return visible.where(model.id == bindparam("key"))
 
 
-def bound_or_404(statement: Select[T], key: int, **parameters: Any) -> T:
+def bound_or_404[T](statement: Select[T], key: int, **parameters: Any) -> T:
     """Return the row of a statement made by `with_key`, with further bind parameters. Raises NotFound."""
     if key > LARGEST_ID:
         raise NotFound
@@ -32,7 +30,7 @@ def bound_or_404(statement: Select[T], key: int, **parameters: Any) -> T:
     return row
 
 
-def find_or_404(rows: Iterable[T], key: int) -> T:
+def find_or_404[T](rows: Iterable[T], key: int) -> T:
     """Return the row with this id. Raises NotFound."""
     for row in rows:
         if row_id(row) == key:

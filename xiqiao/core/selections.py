@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from flask import url_for
 from sqlalchemy import ColumnElement, Row, Select, case
@@ -15,8 +15,6 @@ from xiqiao.core.db import db
 from xiqiao.core.fields import choices
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.core.text.lists import grouped_rows
-
-_T = TypeVar("_T")
 
 
 class NamedSelection(NamedTuple):
@@ -78,6 +76,6 @@ class SelectionField(SelectField):
     def chosen(self) -> NamedSelection | None:
         return self.selections.by_name.get(self.data)
 
-    def narrow(self, rows: Select[_T], person: Person) -> Select[_T]:
+    def narrow[T](self, rows: Select[T], person: Person) -> Select[T]:
         """Keep those of the list's rows that are in the chosen selection, if there is one."""
         return rows.where(self.chosen.condition(person, self.chosen.until(today()))) if self.chosen else rows

@@ -199,7 +199,8 @@ class Table(Block):
     def is_long(self) -> bool:
         if len(self.rows) > SHORT_TABLE or self.long_rows:
             return True
-        return sum(max(map(_line_count, row, self._characters), default=1) for row in self.rows) > _SHORT_ROWS
+        heights = (max(map(_line_count, row, self._characters, strict=False), default=1) for row in self.rows)
+        return sum(heights) > _SHORT_ROWS
 
 
 class Cell(NamedTuple):

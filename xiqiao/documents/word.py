@@ -111,7 +111,7 @@ def free_pictures(content: bytes) -> None:
         gc.collect()
 
 
-def _rendered(papers: Sequence[blocks.Paper]) -> "WordFile":
+def _rendered(papers: Sequence[blocks.Paper]) -> WordFile:
     layout = _layout_for(papers)
     file = WordFile(layout)
     if layout is not SLIPS:

@@ -63,7 +63,7 @@ def obstacle_link(obstacle: str) -> tuple[str, str] | None:
         return None
     try:
         title, url = _pages[obstacle.table_name].find(obstacle.record_id)
-    except (NotFound, Refused):
+    except NotFound, Refused:
         return None
     return (title, url) if is_served(url) else None
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from datetime import date, timedelta
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import select
 
@@ -23,14 +23,13 @@ from xiqiao.resources.settings import CLOSED_AHEAD
 from xiqiao.resources.signals import place_edited, teaching_changed
 from xiqiao.resources.uses import plans_with
 
-T = TypeVar("T", bound=Resource)
 #: Labels for the log of a lecturer's list attributes, which have no column to carry a label.
 LIST_LABELS = {"topics": "课题", "audiences": "可以走进"}
 #: Returns a refusal to change the 类别 of a place, or None.
 why_not_change_kind = Hook[[Place], str | None]()
 
 
-def add_resource(resource: T, *, by: Person | None) -> T:
+def add_resource[T: Resource](resource: T, *, by: Person | None) -> T:
     """Save a new resource. Raises RuleBroken for an ended unit, and for a name that is taken."""
     _check_name_and_unit(resource, name=resource.name, unit=_unit_of(resource))
     renew_key(resource)

@@ -1,7 +1,7 @@
 """Values of rules on a day, and their history."""
 
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import func, select
 
@@ -11,12 +11,11 @@ from xiqiao.core.text.lists import grouped_rows
 from xiqiao.rulebook.definitions import Definition, First
 from xiqiao.rulebook.models import RuleRow
 
-T = TypeVar("T")
 ALL_ROWS = select(RuleRow).order_by(RuleRow.id)
 CACHE_KEY = "rule_rows"
 
 
-def in_force(definition: Definition[T], on: date | None = None) -> T:
+def in_force[T](definition: Definition[T], on: date | None = None) -> T:
     """Return the value of a rule on a day, by default today."""
     value: T = setting_in_force(definition, on).value
     return value
@@ -37,7 +36,7 @@ def history(definition: Definition[Any]) -> list[First[Any] | RuleRow]:
     return sorted(oldest_first, key=lambda setting: setting.valid_from)[::-1]
 
 
-def timeline(definition: Definition[T]) -> dict[date, T]:
+def timeline[T](definition: Definition[T]) -> dict[date, T]:
     """Map each day on which a value of the rule begins to that value, the earliest day first."""
     return {setting.valid_from: setting.value for setting in reversed(history(definition))}
 

@@ -1,7 +1,5 @@
 """Spans of days that overlap, touch or last."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from xiqiao.core.times.spans import within, without

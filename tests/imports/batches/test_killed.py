@@ -3,8 +3,6 @@
 Here at chosen moments; at random ones in tests/soak/test_kill_imports.py.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import pytest

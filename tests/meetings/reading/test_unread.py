@@ -34,7 +34,7 @@ def one_press(text):
 
 
 def election(text):
-    return next(read_votes(Minutes(text, [*map(RollName, range(len(NAMES)), NAMES)], HELD)))
+    return next(read_votes(Minutes(text, [*map(RollName, range(len(NAMES)), NAMES, strict=False)], HELD)))
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,5 @@
 """Restoring on both engines: exactly what was, in one step, with the former database set aside."""
 
-from __future__ import annotations
-
 import os
 import stat
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Which pg_dump and pg_restore serve: those of the server's own version, and never one whose backups do not come back."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from types import SimpleNamespace
 

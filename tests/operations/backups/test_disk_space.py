@@ -1,7 +1,5 @@
 """Backups and restores on a full disk, and those that are ended half-way: nothing is left, and it says why."""
 
-from __future__ import annotations
-
 import os
 import resource
 import signal

@@ -67,7 +67,7 @@ YEAR_OF_NOTICE = re.compile(r"(?:(\d{4})年(?:部分)?节假日(?:放假)?安排
 NOT_YET = "尚未公布"
 
 
-def read_notice(text: str, year: int) -> "NoticeReading":
+def read_notice(text: str, year: int) -> NoticeReading:
     """Read a notice. Raises ValueError with a sentence for another year or a contradiction."""
     reading = NoticeReading(year)
     prose = []

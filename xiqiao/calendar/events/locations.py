@@ -30,7 +30,7 @@ class Location(NamedTuple):
     def text(self) -> str:
         return "，".join(filter(None, (self.venue_name, self.words)))
 
-    def differs_from(self, other: "Location") -> bool:
+    def differs_from(self, other: Location) -> bool:
         """Return whether people would go elsewhere. Two listed places may have the same name."""
         are_both_listed = bool(self.venue_id and other.venue_id)
         return self.text != other.text or (are_both_listed and self.venue_id != other.venue_id)

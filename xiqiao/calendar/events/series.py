@@ -128,7 +128,7 @@ class Series(Model, Planned, Versioned):
         """Return the same as `is_monthly_party_day`."""
         return self.has_kind(PARTY_DAY) and self.repeat in MONTHLY and self.audience is not Audience.INVITED
 
-    def stands_in_for(self, other: "Series", kind: Kind) -> bool:
+    def stands_in_for(self, other: Series, kind: Kind) -> bool:
         """Return whether this series gives its units meetings of the kind at least as often as the other does."""
         is_as_often = self.repeat.times_a_year >= other.repeat.times_a_year
         return self is not other and kind in self.kinds and self.audience is not Audience.INVITED and is_as_often

@@ -129,7 +129,7 @@ def _read_event(number: int, text: str, offsets: Mapping[str, set[str]]) -> Row:
         row.values |= _times(start, end)
     except RuleBroken as error:
         return _refused(row, error.sentence)
-    except (ValueError, TypeError, OverflowError, IndexError, AttributeError, OSError):
+    except ValueError, TypeError, OverflowError, IndexError, AttributeError, OSError:
         # Broken input raises errors of many kinds: OSError for a TZID that names a folder of zones, such as Asia.
         return _refused(row, "这个活动读不懂，请在原日历里核对。")
     try:

@@ -1,23 +1,22 @@
 """Checks that run before a request takes the write lock: whether too much is ticked, and whether it only reads."""
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from flask import current_app, request
 
 from xiqiao.core.exceptions import RuleBroken
 
-_View = TypeVar("_View", bound=Callable[..., Any])
 #: Limit of each list of a view that states no other.
 USUAL_TICKS = 2000
 #: Limit for the lists that may hold the whole town's people or events, or all rows of a sheet.
 WHOLE_TOWN = 20_000
 
 
-def most_ticks(limit: int, **by_act: int) -> Callable[[_View], _View]:
+def most_ticks[F: Callable[..., Any]](limit: int, **by_act: int) -> Callable[[F], F]:
     """Decorate a view with the limit of its lists. A keyword gives another limit to the button `act` of that value."""
 
-    def mark(view: _View) -> _View:
+    def mark(view: F) -> F:
         # Functions take attributes, which their type does not say.
         view.most_ticks = lambda: by_act.get(request.form.get("act", ""), limit)  # type: ignore[attr-defined]
         return view
@@ -25,10 +24,10 @@ def most_ticks(limit: int, **by_act: int) -> Callable[[_View], _View]:
     return mark
 
 
-def only_reads(when: Callable[[], bool]) -> Callable[[_View], _View]:
+def only_reads[F: Callable[..., Any]](when: Callable[[], bool]) -> Callable[[F], F]:
     """Decorate a view whose POST is read-only if `when` is true, as a preview is. `when` must not query."""
 
-    def mark(view: _View) -> _View:
+    def mark(view: F) -> F:
         view.only_reads = when  # type: ignore[attr-defined]  # functions take attributes
         return view
 

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from flask import Flask, Response, current_app, request, session
 from flask_login import current_user
@@ -30,7 +30,6 @@ HEADERS = {
     # URLs of cards and feeds contain secrets, which search engines must not show.
     "X-Robots-Tag": "noindex",
 }
-F = TypeVar("F", bound=Callable[..., Any])
 #: Caching of files whose URL contains their version.
 FOREVER = "public, max-age=31536000, immutable"
 
@@ -65,7 +64,7 @@ def init_headers(app: Flask) -> None:
         return response
 
 
-def cached_by_phones(header: str, seconds: int) -> Callable[[F], F]:
+def cached_by_phones[F: Callable[..., Any]](header: str, seconds: int) -> Callable[[F], F]:
     """Decorate a view whose page phones keep for places without a network.
 
     The browser may cache the response if the request has this header, which holds the time of the phone in milliseconds

@@ -8,7 +8,7 @@ A request may write, or send more than a small form, only after its sender is pr
 """
 
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 from flask import Flask, abort, current_app, has_request_context, request, url_for
 from flask.sessions import SecureCookieSessionInterface
@@ -21,8 +21,6 @@ from xiqiao.core.db import db
 from xiqiao.core.http import bodies
 from xiqiao.core.http.before_lock import refuse_long_lists, stores_nothing
 from xiqiao.core.locking.transactions import SAFE_METHODS, allow_writing
-
-_View = TypeVar("_View", bound=Callable[..., Any])
 
 
 class OutwardCookies(SecureCookieSessionInterface):
@@ -62,13 +60,13 @@ def admit_outward(app: Flask, is_admitted: Callable[[], bool]) -> None:
     app.extensions["outward_admissions"].append(is_admitted)
 
 
-def proved_by(find: Callable[[str], object]) -> Callable[[_View], _View]:
+def proved_by[F: Callable[..., Any]](find: Callable[[str], object]) -> Callable[[F], F]:
     """Decorate a view that may write on the public server if `find` returns something for the `code` in its URL.
 
     The view must still check the code itself: it also runs for a wrong one, in a read-only transaction.
     """
 
-    def mark(view: _View) -> _View:
+    def mark(view: F) -> F:
         view.find_by_code = find  # type: ignore[attr-defined]  # functions take attributes
         return view
 

@@ -7,17 +7,16 @@ runs, so `lock_column_indexes` adds a lock. After either race, queries fail or a
 """
 
 from threading import RLock
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from sqlalchemy import inspect
 from sqlalchemy.sql.base import WriteableColumnCollection
 
-_Alias = TypeVar("_Alias")
 _lock = RLock()
 _find_column = WriteableColumnCollection.corresponding_column
 
 
-def shared_alias(alias: _Alias) -> _Alias:
+def shared_alias[T](alias: T) -> T:
     """Create the columns of an alias, of a model or a table, and return it. Every module-level alias needs this."""
     _ = cast(Any, inspect(alias)).selectable.c
     return alias

@@ -41,7 +41,7 @@ class TemplateField:
     meaning: str
     #: Function that reads the value from the SheetSource or the row; or a key of the row, which `_text` reads.
     getter: Callable[[Any], Any] | str
-    fields: tuple["TemplateField", ...] = ()
+    fields: tuple[TemplateField, ...] = ()
 
 
 def _text(row: Content, name: str) -> str:

@@ -32,7 +32,7 @@ class VotingRoll:
         return canonical(asdict(self))
 
     @classmethod
-    def from_json(cls, text: str) -> "VotingRoll":
+    def from_json(cls, text: str) -> VotingRoll:
         values = json.loads(text)
         people = {name: tuple(map(tuple, values[name])) for name in ("entitled", "present")}  # JSON has lists
         return cls(**values | people)

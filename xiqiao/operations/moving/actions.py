@@ -58,7 +58,7 @@ def postgresql_url(target: str) -> URL:
     error = BackupError("请写 sqlite，或者 PostgreSQL 的网址，例如 postgresql://xiqiao@127.0.0.1/xiqiao。")
     try:
         url = make_url(target)
-    except (ArgumentError, ValueError):
+    except ArgumentError, ValueError:
         raise error from None
     if not target.startswith(POSTGRESQL_SCHEMES) or not url.database:
         raise error
