@@ -58,7 +58,7 @@ def checked_hash(line: bytes, number: int, prev: str) -> str:
     return str(claimed)
 
 
-def verify(path: Path, head_seq: int | None, head_hash: str | None) -> int:
+def verify(path: Path, head_seq: "int | None", head_hash: "str | None") -> int:  # quoted for Python 3.9
     """Read the file line by line, print the verdict, and return the exit code."""
     count, prev, head_at = 0, GENESIS, 0
     with path.open("rb") as file:
