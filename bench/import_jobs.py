@@ -9,7 +9,7 @@ from sqlalchemy import select
 from bench.data import name_of
 from bench.rounds import bring_in_judges, open_places, planned_round, rubric_of
 from bench.steps import Job, Steps, confirming, posting, signed_in, workbook
-from tests.imports.staged import uploaded
+from tests.imports.staged import answered_page, uploaded
 from tests.support.cast import account
 from xiqiao.accounts.models import Account
 from xiqiao.appraisal.rounds.actions import advance
@@ -17,6 +17,7 @@ from xiqiao.core.app import Intranet
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.demo.round_maker import reload_round
+from xiqiao.members.importing.elections import ADDITION
 from xiqiao.members.models import Member, Post, Standing
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import branches, villages
@@ -70,17 +71,13 @@ def roster(app: Intranet, size: int) -> Steps:
 
 
 def posts(app: Intranet, size: int) -> Steps:
-    """Add committee members. The list names the present officers too, so that it is no election."""
-    with app.app_context():
-        present = select(Member.name, Member.birth, Unit.name, Post.kind).select_from(Post).join(Member).join(Post.unit)
-        officers = db.session.execute(
-            present.where(Post.until.is_(None), Unit.id.in_(branches().with_only_columns(Unit.id)))
-        )
-        rows = [
-            (name, birth.iso[:7] if birth else None, unit, kind.label, None) for name, birth, unit, kind in officers
-        ]
-    rows += [(*member, "委员", today()) for member in _members_without(app, select(Post.member_id), size)]
-    yield from _imported(app, "posts", "posts", "姓名 出生年月 单位 职务 任职日期", rows)
+    """Add committee members (增补)."""
+    rows = [(*member, "委员", today()) for member in _members_without(app, select(Post.member_id), size)]
+    office = signed_in(app)
+    path = uploaded(office, workbook("姓名 出生年月 单位 职务 任职日期", rows), kind="posts")
+    answered_page(office, path, unit_0=ADDITION)
+    yield "posts", confirming(office, path)
+    yield "  its roll-back", posting(office, f"{path}/roll-back")
 
 
 def accounts(app: Intranet, size: int) -> Steps:
