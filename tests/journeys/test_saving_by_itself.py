@@ -61,7 +61,7 @@ def test_autosave_shows_success_only_after_the_server_confirms_it(walker, record
         text.fill(typed)
         feng.page.evaluate(ALL)
         expect(line).to_have_text(UNSAVED)
-        feng.page.unroute("**/items/*")
+        feng.page.unroute_all(behavior="wait")
         line.evaluate("line => line.replaceChildren()")  # so that the next one is seen
     assert item().text == "学习"
     feng.look("unsaved")

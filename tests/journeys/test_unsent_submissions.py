@@ -125,7 +125,7 @@ def test_submission_whose_response_was_lost_is_withdrawn_without_a_conflict(walk
     submit_offline(judge)
     assert submitted_ids(house) == [1]
     with judge.without_network():
-        judge.page.unroute("**/submission")
+        judge.page.unroute_all(behavior="wait")  # a retry may still be in the handler
         judge.press("修改评分")
         change_mark(judge.page)
         if submits_offline:
