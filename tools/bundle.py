@@ -41,7 +41,6 @@ LOOSE_FILES = (
 COMMANDS = {
     "xiqiao": """-c 'from xiqiao.cli import main; main(prog_name="xiqiao")'""",
     "flask": "-m flask",
-    "granian": "-m granian",
 }
 COMMAND = '#!/bin/sh\nexec "$(dirname -- "$(readlink -f -- "$0")")/python" -I {arguments} "$@"\n'
 SITE_CUSTOMIZE = '''\

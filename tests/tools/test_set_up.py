@@ -74,7 +74,7 @@ def test_virtualenv_of_an_older_python_is_not_kept(set_up, monkeypatch, oldest, 
     ("said", "sentence"),
     [
         ("ERROR: Could not install packages: [Errno 28] No space left on device", "磁盘已满"),
-        ("ERROR: No matching distribution found for granian==2.8.7", "没有适合这台机器（）的 granian==2.8.7"),
+        ("ERROR: No matching distribution found for pillow==12.0.0", "没有适合这台机器（）的 pillow==12.0.0"),
         ("ERROR: No matching distribution found for lxml==6.0.2", "先删除 .venv"),
         ("WARNING: Retrying (Retry(total=4))\nERROR: No matching distribution found for flask==3.1.3", "检查网络"),
         ("", "检查网络"),

@@ -34,7 +34,7 @@ def _key_prefix(by: Person) -> str:
 def undoable[T](name: str, action: Callable[[], T], *, by: Person, about: Reference | None = None) -> T:
     """Run an action, offer to undo it on the next page, and return its result.
 
-    The name is one word for the button, such as 归档, without a colon. The offer is made even if no row was changed.
+    The name is one word for the button, such as 免计, without a colon. The offer is made even if no row was changed.
     The log entry of the undo names the subject `about`.
     """
     with remembered(_key_prefix(by) + name, now()) as act:

@@ -53,7 +53,7 @@ def test_page_of_the_village_has_the_grids_in_place_of_the_lists_but_not_for_the
     assert [table[0].partition("|")[0] for table in tables(clerk)] == ["支委会", "主题党日", "2026年第4季度", "2026年"]
     assert tables(clerk)[1][1] == "第一党支部|逾期补录|逾期补录|记录"
     office = Clerk(visitor("zhou"), clerk.path)
-    assert (tables(office), "各类会议情况" in office.page, "各类会议情况" in clerk.page) == ([], True, False)
+    assert (tables(office), "一起免计" in office.page, "一起免计" in clerk.page) == ([], True, False)
 
 
 def test_single_branch_is_named_once_and_has_a_row_for_each_kind(visitor, in_db):

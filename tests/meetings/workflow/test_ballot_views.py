@@ -135,4 +135,4 @@ def test_registered_election_with_an_unclear_subject_asks_nothing(as_recorder):
     assert "说明投票用途" in [step.action for step in next_steps(meeting)]
     begin_term(unit("东一"), meeting.day)
     one(Post, unit_id=meeting.unit_id, kind=PostKind.SECRETARY).until = ago(1)
-    assert [step.action for step in next_steps(meeting) if not step.is_done] == ["打印", "记录支委会", "录入"]
+    assert [step.action for step in next_steps(meeting) if not step.is_done] == ["记录支委会"]

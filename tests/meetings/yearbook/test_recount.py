@@ -62,8 +62,7 @@ def test_backlog_makes_no_rate_and_no_page_calls_it_complete(visitor, in_db):
     assert "已计入" not in lin.open(f"/meetings/{meeting_id}")
     for key in (1, unit_id(in_db, "樵东村"), unit_id(in_db, "东一")):
         assert "已开齐" not in lin.open(f"/meetings/books/{key}?year={YEAR - 1}")
-        for url in (f"/duties/{key}?year={YEAR - 1}&quarter=4", f"/duties/{key}/party_day/{YEAR - 1}/10"):
-            words = lin.open(url).words
-            assert ("看不出还差哪些会" in words, "没有待办" in words) == (True, False), url
+        words = lin.open(f"/duties/{key}?year={YEAR - 1}&quarter=4").words
+        assert ("看不出还差哪些会" in words, "没有待办" in words) == (True, False), key
     row = sheet_row(lin.client.get(f"/meetings/books/{key}/book.xlsx?year={YEAR - 1}"), "应开会议", "主题党日")
     assert [*row.values()][2:] == [None, 1, "不详，只知道已录入的", None]

@@ -1,1 +1,1 @@
-"""The states of a record, from 草稿 to 已归档."""
+"""The states of a record, from 草稿 to 已定稿."""
