@@ -18,11 +18,10 @@ from xiqiao.accounts.cards.actions import issue_card, valid_cards
 from xiqiao.accounts.grants.queries import grants_of
 from xiqiao.calendar.models import Answer, Audience, Reply
 from xiqiao.calendar.planning.invitations import invitations_of, join
+from xiqiao.calendar.replies.whereabouts import Status, latest_replies, whereabouts
 from xiqiao.calendar.settings import REPLIES_BY_CLERK_CARD, REPLIES_SHOWN
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.meetings.attendance.models import Presence
-from xiqiao.meetings.attendance.rolls import answers_at
 from xiqiao.rulebook.queries import in_force
 
 CLERK = "冯月好"
@@ -268,7 +267,8 @@ def test_clerk_corrects_and_withdraws_her_entry_and_list_log_and_record_follow(s
     scene.press("excused", 303)
     assert "请假 1 黄国权" in scene.notice().words
     assert "请假（冯月好用个人卡代回复）" in feng.open(f"/calendar/events/{scene.event.id}/replies")
-    assert answers_at([loaded(scene.event.id)]) == {key: (Presence.ABSENT, "")}
+    valid, _ = latest_replies([loaded(scene.event.id)])
+    assert whereabouts(arrived_ids=(), replies=valid.values(), away_ids=()) == {key: (Status.ON_LEAVE, "")}
     scene.press("undo", 303)
     assert replies(scene.event) == {}
     assert [line.partition("：")[2] for line in logged("event.repl")][-3:] == [

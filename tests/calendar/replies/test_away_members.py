@@ -76,7 +76,11 @@ def test_online_reply_needs_an_absence_and_an_online_way():
 def test_online_reply_outlasts_a_pasted_chain_and_becomes_no_sign_up(visitor):
     event = online_day()
     answer(event, AWAY, is_online=True)
-    assert answer(event, AWAY, is_on_behalf=True).is_online
+    feng, path = visitor("feng"), f"/calendar/events/{event.id}"
+    check = feng.fill_in(f"{path}/replies", f"{path}/chain", text=f"1. {AWAY}\n2. 何炳坤", status=200)
+    feng.submit(check, f"{path}/chain", status=303)
+    event = loaded(event.id)
+    assert [row.label for row in summary_of(event, [member(AWAY), member("何炳坤")]).rows] == ["线上参加", "参加"]
     answer(event, "何炳坤")
     edit(event, audience=Audience.OPEN)
     assert states(event) == {"何炳坤": "confirmed"}
