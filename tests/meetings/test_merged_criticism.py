@@ -102,7 +102,7 @@ def test_submitted_yearbook_with_a_groups_criticism_stays_closed_after_a_merger(
 def test_yearbook_stays_open_if_the_group_joined_after_its_submission(visitor, lin, in_db, monkeypatch):
     year = in_db(lambda: record("第一小组", "group_meeting").day.year)
     path = f"/meetings/books/{in_db(lambda: unit('东二').id)}/submission"
-    lin.post(f"{path}?year={year}", status=303)
+    lin.post(f"{path}?year={year}", status=303, empty="y")
     stop_clock(monkeypatch, now() + timedelta(days=3))
     with in_db:
         reopen(loaded(1), "更正")

@@ -42,9 +42,11 @@ def owed_meetings(account: Account) -> DutyBoard | None:
 
 
 def owed_meetings_omissions(account: Account) -> str:
-    """Say which meetings `owed_meetings` leaves out; "" if it leaves out none."""
+    """Say which meetings `owed_meetings` leaves out, and in which period; "" if it leaves out none."""
     paths = served_paths(account)
-    return board_omissions_text(paths, _reminded_period(account, paths))
+    period = _reminded_period(account, paths)
+    omissions = board_omissions_text(paths, period)
+    return omissions and f"{period.since.year}年{period.since.month}月至本季度，{omissions}"
 
 
 def _reminded_period(account: Account, paths: Collection[str]) -> Period:
