@@ -102,7 +102,8 @@ def test_dropped_matter_stays_on_staff_and_reporter_dashboards_for_a_week(visito
             assert (line in reader.open("/")) is (days == 7), line
     in_db(lambda: (answered(account=account("mai")), dropped(reported(account=account("mai")))))
     assert "已答复" in mai.open("/"), "an answer comes first"
-    wen.fill_in(f"/matters/{keys[0]}/note", text="打过电话了")
+    wen.post(f"/matters/{keys[0]}/note", status=409, text="只是记一笔")
+    wen.fill_in(f"/matters/{keys[0]}/told", text="打过电话了")
     assert "请打电话" not in wen.open("/")
 
 

@@ -30,8 +30,8 @@ def arranged(village="樵东村", names=("陈立民",)):
     )
 
 
-def heard(village="樵东村", by="chen", note=HEARD):
-    return write_visit(unit(village), None, note, today(), version=None, by=account(by))
+def heard(village="樵东村", by="chen", note=HEARD, *, is_apart=False):
+    return write_visit(unit(village), None, note, today(), is_apart=is_apart, version=None, by=account(by))
 
 
 def themed():

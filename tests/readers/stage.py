@@ -30,6 +30,9 @@ class Stage:
             self._visitors[login].sign_in_as(login)
         return self._visitors[login]
 
+    def forget_visitors(self):
+        self._visitors.clear()
+
     def marker(self, name):
         """Return a new text, whose row in the table has this name."""
         assert name not in self.names

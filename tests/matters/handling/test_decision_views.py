@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from tests.matters.telling import begun, enter, load, step_url, undone
 from tests.support.cast import unit
 from tests.support.days import ago, soon
@@ -80,6 +82,11 @@ def test_error_about_uncounted_votes_names_only_fields_of_the_form(visitor):
 def test_review_of_a_cooperatives_decision_is_no_meeting_of_a_branch_committee(context):
     review = form_papers(begun(Track.COOPERATIVE, at="东一", listed_as=""))[1]
     assert "党组织委员会会议" in str(review)
+
+
+@pytest.mark.parametrize(("at", "level"), [("樵东村", "村级"), ("樵园社区", "社区")])
+def test_title_of_the_form_names_the_level_of_its_unit(context, at, level):
+    assert {paper.title for paper in form_papers(begun(at=at))} == {f"{level}重大事务“四议两公开”决策实施登记表"}
 
 
 def test_branch_of_the_wrong_kind_can_decide_after_the_office_corrects_it(visitor, in_db):

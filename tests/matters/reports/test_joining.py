@@ -1,5 +1,6 @@
 """合并办理: what is over, or went past the village, is joined to nothing; and whatever was joined works on."""
 
+from tests.accounts.access import give
 from tests.matters.telling import (
     accepted,
     answered,
@@ -15,6 +16,7 @@ from tests.matters.telling import (
     reported,
 )
 from tests.support.cast import account, unit
+from xiqiao.core.roles import Role
 from xiqiao.matters.hooks import MatterTargets
 from xiqiao.matters.models import NO_LIMIT, Satisfaction
 from xiqiao.matters.reports.joining import separate
@@ -52,7 +54,31 @@ def test_direct_report_can_be_joined_only_to_another_direct_report(context, pers
     assert not list(MatterTargets().targets_for(unit("东一"), person("jie")))
     assert similar_reports(village, person("wen")) == []
     assert MatterTargets().url(direct.reference, person("wen")) == ""
-    assert [accepted(reported(at="西一"), unit("樵东村"))] == similar_reports(village, person("wen")), "of one holder"
+
+
+def test_reports_of_two_villages_are_not_joined_even_by_one_holder(context, person):
+    own, neighbours = reported(), accepted(reported(at="西一"), unit("樵东村"))
+    assert (joinable_to(own, person("wen")), joinable_to(own, person("lin"))) == ([], [])
+    assert "两个村（社区）的事不能合并办理" in refusal(joined, own, neighbours)
+
+
+def test_joined_report_shows_its_branch_the_state_and_the_answer_without_phones(visitor, in_db):
+    with in_db:
+        first = accepted(reported(), unit("东一"))
+        joined(accepted(reported(at="东二"), unit("东二")), load(first.id))
+        give("mai", Role.RECORDER, "东二")
+    clerk, other_clerk = visitor("feng"), visitor("mai")
+    other_clerk.open("/matters/1", status=404)
+    assert "和另一件合并办理，那一件在办。" in other_clerk.open("/matters/2")
+    clerk.fill_in("/matters/1", "/matters/1/steps/4", text="灯已换好，电工 13912345678")
+    words = other_clerk.open("/matters/2").words
+    assert ("答复 灯已换好" in words, "13912345678" in words) == (True, False)
+    assert "13912345678" in visitor("lin").open("/matters/2")
+    in_db(lambda: rated(load(1), Satisfaction.NO))
+    assert "灯已换好" not in other_clerk.open("/matters/2"), "it is being handled again"
+    visitor("lin").fill_in("/matters/1/closing", text="属于私人物业")
+    words = other_clerk.open("/matters/2").words
+    assert "那一件不再办理。 原因 属于私人物业" in words
 
 
 def test_village_handling_a_direct_report_cannot_see_the_reporters_of_joined_reports(visitor, in_db):

@@ -13,7 +13,7 @@ from tests.organisation.helpers import branch, end, move
 from tests.support.batches import confirmed, rolled_back
 from tests.support.cast import account, member, person, unit
 from tests.support.days import stop_clock
-from xiqiao.core.clock import now, today
+from xiqiao.core.clock import at_hour, now, today
 from xiqiao.core.db import db
 from xiqiao.core.storage.undo import remembered, remembered_act, undo_remembered
 from xiqiao.meetings.yearbook.figures import YearFigures
@@ -122,6 +122,14 @@ def test_first_member_begins_on_the_later_of_her_arrival_and_the_rosters_day(con
     starts = [first_stay(name).since for name in ("汤德明", "戴云", "薛远帆")]
     assert (starts, admitted_and_moved_in()) == ([NEW_YEAR, date(2026, 3, 15), date(2026, 9, 1)], (0, 2))
     assert "转入本支部日期在今天以后" in reasons(roster(KE + "2027.1.5"))
+
+
+def test_stated_arrival_counts_in_a_later_roster_but_not_before_the_register_begins(context, monkeypatch):
+    confirmed(roster(TANG, on=NEW_YEAR))
+    stop_clock(monkeypatch, at_hour(january := date(2027, 1, 8), 10))
+    confirmed(roster(TANG, DAI + "2026.12.15", "周早到,女,1971.2,西九,1995.7.1,1996.7.1,2015.3", on=january))
+    assert [first_stay(name).since for name in ("汤德明", "戴云", "周早到")] == [NEW_YEAR, date(2026, 12, 15), NEW_YEAR]
+    assert (admitted_and_moved_in(2026), admitted_and_moved_in(2027)) == ((0, 1), (0, 0))
 
 
 def test_older_roster_moves_nobody_before_her_arrival_even_without_the_column(context):

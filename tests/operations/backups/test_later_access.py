@@ -17,6 +17,7 @@ from tests.imports.books import book
 from tests.imports.staged import taken_in
 from tests.members.people import enter
 from tests.organisation.helpers import end
+from tests.outreach.telling import HEARD, arranged, heard
 from tests.support import engines
 from tests.support.batches import confirmed, rolled_back
 from tests.support.cast import account, member, one, unit
@@ -37,6 +38,7 @@ from xiqiao.appraisal.panel.models import JudgeSlip
 from xiqiao.audit.queries import first_error
 from xiqiao.calendar.feeds.actions import feed_by_code, make_feed, revoke_feeds
 from xiqiao.calendar.feeds.models import FeedKind
+from xiqiao.calendar.models import Event
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.lookups import one_or_404
@@ -50,6 +52,7 @@ from xiqiao.operations.backups.later_access import read_access
 from xiqiao.operations.backups.restore import restore
 from xiqiao.operations.schema import MIGRATIONS, stored_revision
 from xiqiao.organisation.mergers import undo_ending
+from xiqiao.outreach.queries import arrangements
 from xiqiao.resources.models import Route
 
 pytestmark = pytest.mark.both_engines
@@ -411,3 +414,22 @@ def test_no_role_is_given_back_at_a_unit_that_the_restore_ends_again(run, in_db)
     assert in_db(lambda: has_role("feng"))
     assert "后来恢复过" not in restored(run, backup)
     assert not in_db(lambda: has_role("feng"))
+
+
+def test_restore_returns_no_seat_in_a_team_unless_its_village_has_ended_since(run, in_db, visitor):
+    with in_db:
+        arranged(names=("陈立民", "麦小苗"))
+        arranged("樵西村")
+        heard()
+        village = f"/outreach/{unit('樵东村').id}"
+    backup = in_db(create_backup)
+    with in_db:
+        arranged(names=("麦小苗",))
+        end(unit("樵西村"), unit("樵园社区"))
+    assert "退出驻点团队的：陈立民（樵东村）。" in restored(run, backup)
+    assert HEARD in visitor("mai").open(village)
+    assert HEARD not in visitor("chen").client.get(village).text
+    with in_db:
+        assert [series.invitees for series in arrangements(unit("樵西村"))] == [[member("陈立民")]]
+        days = select(Event).where(Event.invitees.contains(member("陈立民")), Event.unit_id == unit("樵东村").id)
+        assert not db.session.scalars(days).all()

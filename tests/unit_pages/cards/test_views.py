@@ -6,11 +6,13 @@ import pytest
 
 from tests.files.samples import picture
 from tests.members.helpers import BRANCH, ELSEWHERE, HEBO, SHUGEN, VILLAGE
+from tests.members.people import enrol
 from tests.support.cast import member, unit
 from tests.support.days import ago
 from tests.support.log import log_entries, logged
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.paging import PAGE_SIZE
 from xiqiao.members.facts import FactKind
 from xiqiao.members.models import Member
 from xiqiao.members.register.affiliations import transfer_member
@@ -154,3 +156,11 @@ def test_board_of_a_functional_branch_names_participants_only_to_readers_of_its_
     assert PLEDGE in village_clerk.open(board)
     stranger.open(board, status=403)
     assert [board in reader.open(page) for reader in (village_clerk, stranger)] == [True, False]
+
+
+def test_page_that_is_printed_holds_more_cards_than_a_list_has_rows(visitor, in_db):
+    with in_db:
+        for number in range(PAGE_SIZE + 1):
+            enrol(f"陆{chr(ord('甲') + number)}", short="东一").pledge = PLEDGE
+    page = visitor("hebo").open("/pledges")
+    assert (page.words.count(PLEDGE), "全部打印" in page) == (PAGE_SIZE + 1, False)

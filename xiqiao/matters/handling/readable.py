@@ -6,9 +6,9 @@ from typing import NamedTuple
 
 from xiqiao.core.display.formatting import brief_day, shortened
 from xiqiao.core.text.phones import without_phones
-from xiqiao.matters.models import ANSWER, EVALUATION, MILESTONES, NOTICE, Matter, Step
+from xiqiao.matters.models import ANSWER, EVALUATION, MILESTONES, NOTICE, Matter, MatterState, Step
 from xiqiao.matters.reports.actions import reporter_account
-from xiqiao.matters.steps import is_vote
+from xiqiao.matters.steps import MatterEvent, is_vote, open_steps
 from xiqiao.matters.workflow.vote_records import shown_remark, tally_text
 
 _LONGEST_GIST = 30
@@ -63,6 +63,14 @@ class ReadableTexts:
         if last is None or not self.step_text(last):
             return None
         return MatterResult(_RESULT_HEADINGS.get(last.entry, last.name.removesuffix("公开")), self.step_text(last))
+
+    def outcome(self, matter: Matter) -> MatterResult | None:
+        """Return the answer that stands, or the reason of 不再办理, for the pages of the reports joined to a matter."""
+        if matter.state is MatterState.DROPPED:
+            droppings = [step for step in matter.steps if step.entry == MatterEvent.DROPPED.value]
+            return MatterResult("原因", self.step_text(droppings[-1]))
+        awaits_answer = any(step.entry == ANSWER for step in open_steps(matter.steps))
+        return None if awaits_answer else self.result(matter.steps)
 
     def author(self, step: Step) -> str:
         is_named_reporter = step.by_name and not step.by_unit

@@ -32,10 +32,11 @@ from xiqiao.members.models import COMMITTEE, Member, Post, PostKind
 from xiqiao.members.posts.actions import SINGLE, post_kinds_for, why_not_elected
 from xiqiao.members.posts.holders import WHOLE_POSTS
 from xiqiao.organisation.higher_column import find_row_unit
-from xiqiao.organisation.models import Unit, path_order
-from xiqiao.organisation.queries import unit_label
+from xiqiao.organisation.models import BRANCH_FORMS, Unit, path_order
+from xiqiao.organisation.queries import unit_label, village_of
 from xiqiao.organisation.terms import latest_terms
 from xiqiao.organisation.town_names import town_wording
+from xiqiao.organisation.unit_names import form_meant
 
 _UNKNOWN_MEMBER = "名册里没有这个党员，请先导入党员。改过姓名的，请先在党员页面点“修改资料”。"
 
@@ -86,6 +87,10 @@ class PostRegister(PeopleRegister):
         row_key = row.sheet, row.number, row.title
         if post_unit is not unit:
             self._higher_units[row_key] = post_unit
+        if post_unit is None and form_meant(level) == BRANCH_FORMS:
+            other = self.units.find(level, below=village_of(unit)).unit
+            owner = other.short_name if other else "别的支部"
+            return conflict(row, f"职务是{owner}的{kind.label}，这一行的单位却是{unit.short_name}，请核对。")
         if post_unit is None:
             reason = f"不清楚“{level}{kind.label}”是哪个单位的：{unit.short_name}和它的上级都对不上。"
             advice = town_wording(f"是镇党委的，请写成“镇党委{kind.label}”；其他的，请核对单位和它的组织形式。")
