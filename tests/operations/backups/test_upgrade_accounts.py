@@ -1,0 +1,51 @@
+"""Migration 0150: stored answers about old words and planned visits get their account where the log is certain."""
+
+import pytest
+from flask_migrate import downgrade, upgrade
+from sqlalchemy import select
+
+from tests.meetings.helpers import loaded
+from tests.meetings.ready import finalised
+from tests.meetings.village import open_account
+from tests.support.actions import reopen
+from tests.support.cast import account, member
+from tests.support.days import soon
+from xiqiao.core.clock import now
+from xiqiao.core.db import db
+from xiqiao.meetings.workflow.old_words import OldWords, answer_old_words
+from xiqiao.members.models import Visit
+from xiqiao.members.visits.actions import plan_visit
+from xiqiao.operations.schema import MIGRATIONS
+
+pytestmark = pytest.mark.both_engines
+
+
+def migrate_again():
+    db.session.commit()
+    downgrade(str(MIGRATIONS), "0149")
+    upgrade(str(MIGRATIONS))
+
+
+def test_answer_gets_its_account_and_only_a_no_is_asked_again(context):
+    answers = [(["feng"], True), (["namesake"], False), (["namesake", "feng"], True)]
+    ids = [finalised("东一").id for _ in answers]
+    open_account("namesake", "冯月好", "东一")
+    for key, (logins, closes) in zip(ids, answers, strict=True):
+        reopen(loaded(key), "更正")
+        loaded(key).sitting.items[0].text = "改过了。"
+        for login in logins:
+            answer_old_words(loaded(key), closes=closes, by=account(login), at=now())
+    migrate_again()
+    stored = [loaded(key).versions[0].old_words for key in ids]
+    assert [answer.by_id for answer in stored] == [account("feng").id, account("namesake").id, None]
+    assert [answer.closes for answer in stored] == [True, False, True]
+    assert [OldWords(loaded(key)).awaits_answer for key in ids] == [False, True, False]
+
+
+def test_visit_gets_its_account_unless_namesakes_have_planned_for_the_member(context):
+    open_account("namesake", "冯月好", "东一")
+    plans = [("何炳坤", "feng"), ("何炳坤", "wen"), ("关树根", "namesake"), ("潘秀珍", "feng"), ("潘秀珍", "namesake")]
+    ids = [plan_visit(member(name), "慰问", soon(1), by=account(login)).id for name, login in plans]
+    migrate_again()
+    planners = db.session.scalars(select(Visit.planned_by_id).where(Visit.id.in_(ids)).order_by(Visit.id)).all()
+    assert planners == [account("feng").id, account("wen").id, account("namesake").id, None, None]
