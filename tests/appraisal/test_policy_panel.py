@@ -12,7 +12,6 @@ TABLE = """
 list_rounds               o    o   o    o  o   o   o     o  o     o   o   o    o  o    o
 enter_figures             .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 keep_rounds               .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
-keep_rubrics              .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 keep_slips                .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 enter_stations            .    o   o    .  .   .   .     .  o     o   o   o    .  .    .
 import_stations           .    o   o    .  .   .   .     .  .     .   .   .    .  .    .

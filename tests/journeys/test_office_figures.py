@@ -31,7 +31,8 @@ def test_office_enters_figures_for_a_hundred_stations_with_one_paste(walker, hou
     for heading in ("#places", "#judges"):
         lin.page.locator(f"{heading} button").click()
         lin.waits_for(lin.page.locator(f"{heading} ~ [data-of] input:checked + label").first)
-    lin.page.locator("#how > summary").click()
+    for level, threshold in ((5, "90"), (4, "80"), (3, "70")):
+        lin.page.locator(f"#threshold_{level}").fill(threshold)
     lin.page.locator("#quota_5").fill("30%")
     lin.sees("100 个站点的 30% 是 30 个，小数舍去")
     lin.sees("五星：90 分以上，名额为参评站点的 30%（即 30 个")

@@ -25,12 +25,15 @@ def begin_round(town):
     office.click("评定", "发起评定")
     office.attach("考评表", "考评表.xlsx", material.scoring_table())
     office.click("读取考评表")
-    assert "三星：70 分以上。 全部星级合起来最多 100 个" in office.text
+    assert "分数线和名额还没有填" in office.text
+    for star, threshold in (("五星", "90"), ("四星", "80"), ("三星", "70")):
+        office.fill("分数线", threshold, near=star)
     office.select("怎样计分：日常考核", "党建办录入")
     office.click("全选", near="站点")
     first, *others = MARKS
     office.fill("没有账号的评委，第 1 名", first)
     office.click("添加评委")
+    assert "三星：70 分以上。 哪一级都没有评上的" in office.text
     for number, name in enumerate(others, 2):
         office.fill(f"没有账号的评委，第 {number} 名", name)
     office.click("开始评分", "制发评委条")

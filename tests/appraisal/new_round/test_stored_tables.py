@@ -5,11 +5,11 @@ from decimal import Decimal
 import pytest
 from flask_migrate import downgrade, upgrade
 
-from tests.appraisal.rounds.helpers import loaded, rubric_made
-from tests.appraisal.short import chosen, people_and_places
+from tests.appraisal.rounds.helpers import loaded, planned, rubric_made
+from tests.appraisal.short import THRESHOLDS, chosen, people_and_places
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine, lines_of
 from xiqiao.appraisal.rubrics.indicators import IndicatorKind as K
-from xiqiao.appraisal.rubrics.indicators import Scale, Tier
+from xiqiao.appraisal.rubrics.indicators import Scale, SurveyAnswer, Tier
 from xiqiao.appraisal.rubrics.models import whole_rubrics
 from xiqiao.core.db import db
 from xiqiao.operations.schema import MIGRATIONS
@@ -63,6 +63,41 @@ def test_new_round_reads_misread_lines_anew_and_names_them(lin, in_db, ticks):
 
 def test_prepared_round_that_takes_the_table_scores_doubtful_lines_freely(lin, in_db, ticks):
     lin.fill_in("/rounds/short/examples/station", act="prepare", **ticks)
-    response = lin.fill_in("/rounds/1/edit", rubric_id="1")
-    assert "“等次”原来是“好 4 分、一般 2 分”，现在是“打 0 到 20 分”" in lin.open(response.location)
+    path = "/rounds/short/rubrics/1?round=1"
+    page = lin.open(path)
+    assert "“等次”原来是“好 4 分、一般 2 分”，现在是“待确认”" in page
+    lin.submit(page, path, status=303, **THRESHOLDS)
     assert in_db(lambda: markings(loaded(1).rubric)) == [*["打 0 到 20 分"] * 2, *STORED[2:4], "打 0 到 20 分"]
+
+
+@pytest.mark.parametrize("is_reworded", [False, True])
+def test_ranges_that_were_cut_to_their_top_figure_are_scored_freely_in_a_new_round(lin, in_db, is_reworded):
+    """The lines are those that release 1.22.0 stored."""
+    by_tiers = frozenset({"tiers"})
+    only = {"step": Decimal(1), "only": (Decimal(7), Decimal(20))}
+    answers = {"people": 20, "answers": (SurveyAnswer("满意0.8-", Decimal(1)),)}
+    lines = (
+        line("有名称", K.TIER, "看现场", by_tiers, tiers=(Tier("优秀18-", 100), Tier("差0-", 60))),
+        line("没名称", K.MANUAL, "档次：好13-=20分、差0-=7分", frozenset({"only"}), **only),
+        line("问卷", K.SURVEY, "", frozenset({"answers", "people"}), **answers),
+        line("比例", K.TIER, "", by_tiers, tiers=(Tier("90%以上", 100), Tier("90%以下", 0))),
+        line("百分数", K.TIER, "", by_tiers, tiers=(Tier("A", 100), Tier("B", 66))),
+    )
+    with in_db:
+        rubric = rubric_made(*lines)
+        digest, stored = rubric.digest, markings(rubric)
+        planned(rubric=rubric).wording = {1: ("有名称", "看现场")} if is_reworded else {}
+        db.session.commit()
+    path = "/rounds/short/rubrics/1"
+    page = lin.open(path)
+    assert ("“没名称”原来是“只打 7、20 分”，现在是“打 0 到 20 分”" in page, page.words.count("原来是")) == (True, 3)
+    lin.submit(page, path, status=303, act="prepare")
+    with in_db:
+        old, new = (db.session.scalars(whole_rubrics().filter_by(id=loaded(key).rubric_id)).one() for key in (1, 2))
+        assert (old.digest, markings(old)) == (digest, stored)
+        assert markings(new) == [*["打 0 到 20 分"] * 3, *stored[3:]]
+        assert [item.text for item in new.indicators[:3]] == [
+            "看现场\n优秀18-20 分、差0-12 分",
+            "档次：好13-20分、差0-7分",
+            "问 20 人，每人：满意0.8-1 分",
+        ]

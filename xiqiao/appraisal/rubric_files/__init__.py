@@ -5,5 +5,5 @@
 3. `unread_words` adds other columns to the criteria. Without a column of points, `full_points` finds them in the text.
 4. `table_reading` turns the rows into lines, and `unread_rows` collects what is left, for the preview to ask about.
 
-The package rubrics continues from that draft. `comparison` shows how two stored versions differ.
+The package rubrics continues from that draft.
 """

@@ -5,9 +5,9 @@ import json
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any
 
 from flask import abort, request
+from flask_wtf.file import FileField, FileRequired
 from wtforms import HiddenField
 
 from xiqiao.appraisal.rubric_files.columns import COLUMNS
@@ -21,6 +21,7 @@ from xiqiao.imports.batches.forms import column_answers, column_fields
 from xiqiao.imports.batches.rereading import refuse_duplicates
 from xiqiao.imports.cells.columns import spaceless
 from xiqiao.imports.formats.raw_sheets import RawSheet
+from xiqiao.imports.formats.workbook import SUFFIXES
 from xiqiao.imports.headers.headings import ColumnHeading
 from xiqiao.imports.stored_forms import heading_as_json, heading_from_json, sheet_as_json, sheet_from_json
 from xiqiao.organisation.data_sources import source_labels
@@ -29,27 +30,30 @@ from xiqiao.organisation.data_sources import source_labels
 UPLOAD_KEY = re.compile(r"[0-9a-f]{64}")
 
 
+class UploadForm(Form):
+    file = FileField("考评表", [FileRequired("请选择文件。")], render_kw={"accept": ",".join(SUFFIXES)})
+
+
 @dataclass
 class RubricUpload:
     """Outcome of an upload. Without a draft, the form is shown again and asks about `headings`, if any."""
 
-    #: Typed as Any here and below, because its fields are those of the caller's form class, and a field `file`.
-    form: Any
+    form: UploadForm
     #: Name of the uploaded file.
     name: str = ""
     draft: RubricDraft | None = None
     headings: Sequence[ColumnHeading] = ()
 
 
-def read_upload(form_class: type[Form]) -> RubricUpload:
+def read_upload() -> RubricUpload:
     """Read the posted file, or a stored file together with the posted answers about its columns."""
     key = request.form.get("table")
-    return _read_stored_file(form_class, key) if key else _read_file(form_class)
+    return _read_stored_file(key) if key else _read_file()
 
 
-def _read_file(form_class: type[Form]) -> RubricUpload:
+def _read_file() -> RubricUpload:
     """Read an uploaded file. If its columns are unclear, store it, and return a form that asks about them."""
-    form: Any = form_class()
+    form = UploadForm()
     if not form.validate_on_submit():
         return RubricUpload(form)
     name = form.file.data.filename or ""
@@ -62,7 +66,7 @@ def _read_file(form_class: type[Form]) -> RubricUpload:
         if isinstance(error, UnknownColumns) and any(heading.is_doubtful for heading in error.headings):
             headings = error.headings
             key = _store_sheets(name, error.sheets, headings)
-            form = _columns_form(form_class, key, headings)
+            form = _columns_form(key, headings)
             if _is_readable_as_proposed(error):
                 return RubricUpload(form, headings=headings)
         form.refuse(error)
@@ -79,7 +83,7 @@ def _is_readable_as_proposed(error: UnknownColumns) -> bool:
     return True
 
 
-def _read_stored_file(form_class: type[Form], key: str) -> RubricUpload:
+def _read_stored_file(key: str) -> RubricUpload:
     """Read a stored file with the answers about its columns. Raises RuleBroken if it was deleted."""
     if not UPLOAD_KEY.fullmatch(key):
         abort(404)
@@ -89,7 +93,7 @@ def _read_stored_file(form_class: type[Form], key: str) -> RubricUpload:
     upload = json.loads(path.read_text("utf-8"))
     sheets = [sheet_from_json(sheet) for sheet in upload["sheets"]]
     headings = [heading_from_json(heading) for heading in upload["headings"]]
-    form = _columns_form(form_class, key, headings)
+    form = _columns_form(key, headings)
     if form.validate_on_submit():
         answers = column_answers(form, headings)
         try:
@@ -111,11 +115,12 @@ def _store_sheets(name: str, sheets: Sequence[RawSheet], headings: Sequence[Colu
     return key
 
 
-def _columns_form(form_class: type[Form], key: str, headings: Sequence[ColumnHeading]) -> Any:
+def _columns_form(key: str, headings: Sequence[ColumnHeading]) -> UploadForm:
     """Build the form with a question for each column in place of the file."""
     # Several columns can be 评分标准, so one that is read as such must not use up that choice.
     headings = [
         heading._replace(key="", likely_key="text") if heading.key == "text" else heading for heading in headings
     ]
     fields = column_fields(headings, COLUMNS, {}) | {"file": None, "table": HiddenField(default=key)}
-    return type("RubricColumnsForm", (form_class,), fields)()
+    form: UploadForm = type("RubricColumnsForm", (UploadForm,), fields)()
+    return form
