@@ -3,7 +3,7 @@
 import pytest
 
 from tests.imports.staged import answered, taken_in
-from tests.meetings.editor.clerk import Clerk
+from tests.meetings.editor.clerk import Clerk, words_of
 from tests.meetings.helpers import loaded
 from tests.meetings.village import BRANCHES, SIGN, SURNAMES, begin_jointly, build_village, joint_minutes, open_account
 from tests.support.batches import confirmed
@@ -32,23 +32,25 @@ def printed(visitor, text, **more):
     return begin_jointly(visitor, text, count=6, colours=["red"], **more).press(SIGN)
 
 
-def test_absence_is_certain_only_once_the_sixth_joint_meeting_is_signed(run, in_db, visitor):
+def test_sixth_absence_shows_only_once_its_joint_meeting_is_signed(run, in_db, visitor):
     def listed():
-        words = visitor("su").open("/lists/long-absences").words
-        names = ("谭玉珍", "霍少芬", "简玉珍")
-        return [[name for name in names if name in part] for part in words.partition("无法确定")[::2]]
+        rows = Clerk(visitor("su"), "/lists/long-absences").tree.xpath("//tbody/tr")
+        return {words_of(row[0]): [words_of(cell) for cell in row[2:8]] for row in rows}
+
+    unsigned = {name: [*["缺席"] * 5, "5日另有记录"] for name in ("谭玉珍", "霍少芬")}
+    signed = {"谭玉珍": ["缺席"] * 6}
 
     for month in range(6, 11):
         printed(visitor, joint_minutes(6).replace("12月", f"{month}月")).press(FINISH)
     su = printed(visitor, joint_minutes(6, absent="谭玉珍（外出务工）", present=41).replace("12月", "11月"))
-    assert listed() == [[], ["谭玉珍", "霍少芬"]]
+    assert listed() == unsigned
     backup, sheets = in_db(create_backup), su.path
     su.press(FINISH)
-    assert listed() == [["谭玉珍"], []]
+    assert listed() == signed
     restore(run, backup)
-    assert listed() == [[], ["谭玉珍", "霍少芬"]]
+    assert listed() == unsigned
     Clerk(visitor("su"), sheets).press(FINISH)
-    assert listed() == [["谭玉珍"], []]
+    assert listed() == signed
 
 
 def elect_in_second_branch():
@@ -103,7 +105,7 @@ def test_one_answer_about_a_removed_sentence_holds_for_the_readers_of_each_branc
     for key in IDS[:-1]:
         su.visitor.fill_in(f"/meetings/{key}/reopening", reason="更正")
     su.open("/meetings/1/minutes").press("保存", "items", **{"item1-text": joint_minutes(6)})
-    su.open("/meetings/1/minutes").press(answer)
+    su.open("/meetings/1/check").press(answer)
     restore(run, in_db(create_backup))
     for key in IDS[:-1]:
         visitor("su").fill_in(f"/meetings/{key}/confirmation/paper")
