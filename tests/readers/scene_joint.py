@@ -4,13 +4,31 @@ from io import BytesIO
 
 from tests.files.samples import photograph
 from tests.meetings.helpers import kinds_of, loaded
-from tests.support.cast import unit
+from tests.meetings.village import open_account
+from tests.members.people import enrol
+from tests.support.cast import member, unit
 from tests.support.days import ago
 from xiqiao.core.clock import today
+from xiqiao.core.db import db
+from xiqiao.core.roles import Role
 from xiqiao.core.text.fingerprints import text_fingerprint
 from xiqiao.meetings.proposals.questions import criticism_stamp
+from xiqiao.organisation.actions import create_unit
+from xiqiao.organisation.models import UnitKind
 
 FACTS = {"place": "祠堂", "chair_name": "东三党员", "recorder_name": "梁彩霞"}
+
+
+def play(stage):
+    with stage.app.app_context():
+        for name in ("东三", "东四"):
+            create_unit(UnitKind.COOPERATIVE_BRANCH, f"{name}党支部", name, unit("樵东村"))
+            enrol(f"{name}党员", short=name)
+        open_account("si", "东四党员", "东四", Role.MEMBER).member_id = member("东四党员").id
+        db.session.commit()
+    shared_photograph(stage)
+    corrected_caption(stage)
+    later_criticism(stage)
 
 
 def begin(stage, name, days_ago, colour, text):
@@ -35,21 +53,29 @@ def write_caption(stage, key, caption):
     stage.press("liang", f"/meetings/{key}/photographs/words", **fields)
 
 
+def shared_photograph(stage):
+    """Let the village finalise its two records together, without waiting for 东一."""
+    page, (own, _, guest) = begin(stage, "shared-photograph", 13, "teal", "学习。")
+    stage.send("liang", stage.send("liang", page, act="sign", **FACTS), signed_on=today())
+    stage.assert_shown("si", f"/meetings/{guest}", "shared-photograph.file")
+    assert stage.text_of("shared-photograph.file") not in stage.visitor("feng").open(f"/meetings/{own}/minutes")
+
+
 def corrected_caption(stage):
     """Share a photograph by 保存, correct its caption in one draft, and finalise the other."""
     page, (own, host, guest) = begin(stage, "saved-photograph", 14, "olive", "学习。")
-    write_caption(stage, host, stage.marker("replaced.caption"))
+    write_caption(stage, host, "走访困难户")
     stage.send("liang", page, act="save", **FACTS)
-    stage.assert_shown("liang", f"/meetings/{guest}/minutes", "replaced.caption")
+    assert "走访困难户" in stage.visitor("liang").open(f"/meetings/{guest}/minutes").html
     write_caption(stage, host, stage.marker("shared.caption"))
     with stage.app.app_context():
         stamp = criticism_stamp(loaded(guest))
     stage.press("liang", f"/meetings/{guest}/answers", question="neither", value="y", stamp=stamp)
     stage.send("liang", f"/meetings/{guest}/confirmation/paper", signed_on=today())
     paper = f"/meetings/{guest}/documents/record"
-    assert stage.names_in(stage.visitor("si").open(paper).html) >= {"shared.caption"}
-    assert stage.text_of("replaced.caption") not in stage.visitor("lin").open(paper)
-    assert not stage.names_in(stage.visitor("feng").open(f"/meetings/{own}/minutes").html)
+    stage.assert_shown("si", paper, "shared.caption")
+    assert "走访困难户" not in stage.visitor("lin").open(paper)
+    assert stage.text_of("shared.caption") not in stage.visitor("feng").open(f"/meetings/{own}/minutes")
 
 
 def later_criticism(stage):
