@@ -74,7 +74,7 @@ def test_joined_report_shows_its_branch_the_state_and_the_answer_without_phones(
     words = other_clerk.open("/matters/2").words
     assert ("答复 灯已换好" in words, "13912345678" in words) == (True, False)
     assert "13912345678" in visitor("lin").open("/matters/2")
-    in_db(lambda: rated(load(1), Satisfaction.NO))
+    in_db(lambda: rated(load(1), Satisfaction.DISSATISFIED))
     assert "灯已换好" not in other_clerk.open("/matters/2"), "it is being handled again"
     visitor("lin").fill_in("/matters/1/closing", text="属于私人物业")
     words = other_clerk.open("/matters/2").words
