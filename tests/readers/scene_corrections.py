@@ -81,7 +81,8 @@ def task(stage):
 
     key = reopened(stage, 25, add=add)
     with stage.app.app_context():
-        (given,) = loaded(key).tasks
+        meeting = loaded(key)
+        (given,) = meeting.tasks
         corrected = Task(text="看望家属", owner_name="罗耀祥", problem="")
         correct_task(given, corrected, version=given.version, by=maker_for("feng").recorder)
         db.session.commit()
