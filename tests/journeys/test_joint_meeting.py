@@ -4,7 +4,9 @@ import pytest
 
 from tests.files.samples import photograph
 from tests.journeys.browser_user import DESKTOP, PHONE
-from tests.meetings.village import SIGN, build_village, joint_minutes
+from tests.meetings.duties.helpers import final
+from tests.meetings.village import BRANCHES, SIGN, build_village, joint_minutes
+from tests.support.days import ago
 
 
 @pytest.mark.parametrize("size", [PHONE, DESKTOP])
@@ -32,3 +34,19 @@ def test_clerk_goes_from_her_grid_to_six_final_records(walker, house, size):
     su.open("/duties").step("grids")
     su.page.evaluate("document.documentElement.className = 'large'")
     assert not su.scrolls_sideways()
+
+
+#: Smallest distance in pixels between a ✓ of the grid and the cell on its left.
+NARROWEST_GAP = """() => Math.min(...[...document.querySelectorAll('.board.grid td [aria-hidden]')].map(
+  tick => tick.getBoundingClientRect().left - tick.closest('td').getBoundingClientRect().left
+))"""
+
+
+def test_tick_of_the_grid_stands_clear_of_the_date_beside_it(walker, house):
+    with house.app.app_context():
+        build_village()
+        for kind in ("members_meeting", "committee_meeting", "party_lecture", "party_day"):
+            final(BRANCHES[0], ago(2), kind)
+    su = walker("su", size=PHONE).open("/")
+    su.step("grid")
+    assert 8 <= su.page.evaluate(NARROWEST_GAP) < 100
