@@ -42,6 +42,6 @@ def test_notice_and_page_list_no_branch_once_all_have_joined(visitor):
     assert f"承办 {ALL}" in page.words
 
 
-def test_form_for_the_place_keeps_its_folds_closed(visitor):
+def test_form_begins_with_closed_folds_unless_its_link_leads_into_one(visitor):
     path = f"/calendar/events/{published('东一', soon(20)).id}/edit"
-    assert [visitor("feng").open(path + query).html.count("<details open>") for query in ("", "?place=y")] == [2, 0]
+    assert [visitor("feng").open(path + query).html.count("<details open>") for query in ("", "?people=y")] == [0, 1]

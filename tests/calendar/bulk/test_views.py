@@ -143,7 +143,7 @@ def test_bulk_action_page_lists_the_events_that_need_further_attention(visitor):
         f"/calendar/acts/new/move?chosen={','.join(str(event.id) for event in events)}", day=SOON + ONE_DAY
     ).location
     assert re.search(
-        "单位：东一、东二 东一的地点或讲师另行通知。.* 待补事项 东一 地点待定.* 未变更 1 项 西一 具体",
+        "单位：东一、东二 东一的地点或讲师另行通知。.* 待补事项 东一 地点待定.* 未变更 1 项 西一 \\S*主题党日 具体",
         lin.open(done).words,
     )
     cancel_event(roofless, "停电")

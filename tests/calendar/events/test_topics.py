@@ -7,7 +7,7 @@ from tests.support.cast import person, unit
 from tests.support.days import soon
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.bulk.month_copying import copy_month
-from xiqiao.calendar.events.topics import title_with_topics
+from xiqiao.calendar.events.topics import title_with_topics, without_label
 from xiqiao.calendar.feeds.events import as_card_event, as_feed_event
 from xiqiao.core.clock import now
 from xiqiao.core.dates import ONE_DAY, later
@@ -36,7 +36,7 @@ def test_typed_theme_reaches_the_branch_and_stays_out_of_the_towns_pages(visitor
     event = events_of(repeat("西樵镇", units=["东一", "东二"], since=soon(45), until=soon(100), on=soon(0)), "东一")[0]
     publish_topic(event.day, "学雷锋")
     sequence, clerk = as_feed_event(loaded(event.id)).sequence, visitor("feng")
-    clerk.fill_in(f"/calendar/events/{event.id}/edit", own_topic="春耕<b>")
+    clerk.fill_in(f"/calendar/events/{event.id}", f"/calendar/events/{event.id}/topic", own_topic="春耕<b>")
     event = loaded(event.id)
     assert "月主题：学雷锋\n本次主题：春耕<b>\n" in event_text(event)
     for entry in (as_feed_event(event), as_card_event(event)):
@@ -79,3 +79,27 @@ def test_title_that_is_the_theme_follows_it_and_a_copied_month_drops_both(visito
 def test_printed_year_names_the_theme_of_a_row(visitor):
     event = published("西樵镇", soon(800), title="义诊")
     assert f"【{event.theme.name}】</span><b>义诊" in visitor("zhou").open(f"/calendar/year/{event.day.year}").html
+
+
+@pytest.mark.parametrize(
+    ("typed", "topic"),
+    [
+        ("主题党日：春耕", "春耕"),
+        ("9月主题党日活动: 春耕", "春耕"),
+        ("第一课：党章", "第一课：党章"),
+        ("主题党日：", "主题党日："),
+    ],
+)
+def test_only_the_label_of_a_party_day_is_dropped_from_a_theme(typed, topic):
+    assert without_label(typed) == topic
+
+
+def test_refused_theme_stays_in_its_field_on_the_page_of_the_event(visitor):
+    event, clerk = published("东一", soon(20), title="学雷锋", own_topic="学雷锋"), visitor("feng")
+    path = f"/calendar/events/{event.id}"
+    stale = clerk.open(path)
+    refused = clerk.submit(stale, f"{path}/topic", status=422, own_topic="长" * 61)
+    assert ("最多 60 个字" in refused, refused.form(f"{path}/topic")["fields"]["own_topic"]) == (True, "长" * 61)
+    clerk.submit(stale, f"{path}/topic", status=303, own_topic="春耕")
+    assert "防汛 春耕" in clerk.submit(stale, f"{path}/topic", status=409, own_topic="防汛").words
+    assert (loaded(event.id).title, loaded(event.id).own_topic) == ("春耕", "春耕")

@@ -150,5 +150,11 @@ def test_unreadable_time_keeps_its_words_unless_the_event_has_an_hour(repeat, wo
 def test_guide_names_its_readers_and_calls_time_and_place_the_towns_plan(repeat):
     repeat(**FIRST_QUARTER)
     batch = confirmed(plan_of_office(f"{HEAD},时间,地点\n1月,暖冬,上午9:00,活动室"))
-    assert "登录的人都看得到" in warnings_of(batch)["月度指引"]
+    assert "登录的人和有个人卡的党员都看得到" in warnings_of(batch)["月度指引"]
     assert guide_of(YEAR, 1).acts == "镇里计划的时间：09:00\n镇里计划的地点：活动室"
+
+
+def test_imported_theme_loses_the_label_of_a_party_day(repeat):
+    repeat(**FIRST_QUARTER)
+    confirmed(plan_of_office(f"{HEAD}\n1月,主题党日：学习全会精神\n2月,第一课：学党章"))
+    assert [guide_of(YEAR, month).topic for month in (1, 2)] == ["学习全会精神", "第一课：学党章"]
