@@ -336,3 +336,13 @@ def test_obsolete_reply_is_not_shown_and_survives_withdrawing(scene):
 def test_select_all_leaves_out_a_member_who_is_away(scene):
     by_name_ids = [box["value"] for box in scene.notice().document.all("input") if "data-by-name" in box]
     assert by_name_ids == [str(member("黄国权").id)]
+
+
+def test_clerk_enters_online_which_the_notice_shows_as_attending(scene):
+    assert "记为线上参加" not in scene.notice()
+    scene.use_event(online="腾讯会议")
+    assert "记为线上参加" in scene.notice()
+    for act, label in (("online", "线上参加"), ("attend", "参加")):
+        scene.press(act, 303)
+        assert [row.label for row in latest_replies([loaded(scene.event.id)])[0].values()] == [label]
+        assert "参加 1 黄国权" in scene.notice().words
