@@ -28,13 +28,13 @@ def is_read_outside(visitor, words):
     return words in visitor("ji").open("/meetings/1")
 
 
-def test_recording_a_planned_event_takes_seven_clicks(visitor, in_db):
+def test_recording_a_planned_event_takes_five_clicks(visitor, in_db):
     event = in_db(lambda: published("东一", ago(1), kinds=("members_meeting",), place_words="祠堂").id)
     feng = Clerk(visitor("feng"), f"/calendar/events/{event}").press("开始记录")
-    assert (feng.offers("place")[0], feng.offers("chair")[0]) == ("祠堂 默认：活动安排的地点", "温家兴 默认：书记")
+    assert all(words in feng.page.words for words in ("祠堂 活动安排的地点", "温家兴 书记"))
     feng.visitor.fill_in(PAGE, "/meetings/1/items/1", **{"item1-text": "商量修路。"})
-    answered(feng.open(PAGE)).press("都没有").press("提交主持人确认")
-    assert ("待主持人确认" in feng.page, feng.clicks) == (True, 7)
+    feng.open(PAGE).press("都对").press("0 人").press("都没有").press("提交主持人确认")
+    assert ("待主持人确认" in feng.page, feng.clicks) == (True, 5)
 
 
 def test_meeting_times_are_optional_but_an_end_time_needs_a_start_time(visitor, in_db):
@@ -184,5 +184,6 @@ def test_editor_suggests_the_monthly_guide_topic_for_a_party_day(visitor, in_db)
     event = in_db(lambda: party_day(ago(500), "守护河涌"))
     feng = Clerk(visitor("feng"), f"/calendar/events/{event}").press("开始记录")
     assert ("学雷锋" in feng.page, in_db(lambda: loaded(1).sitting.minutes.subjects or "")) == (False, "")
-    feng.press("守护河涌")
+    assert "守护河涌 当月主题" in feng.page.words
+    feng.press("都对")
     assert in_db(lambda: loaded(1).sitting.minutes.subjects) == "守护河涌"
