@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from sqlalchemy import select
+from sqlalchemy import BindParameter, CompoundSelect, bindparam, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.appraisal.models import Round, Station
@@ -29,6 +29,7 @@ from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.working_days import Deadline, add_working_days
 from xiqiao.core import clock
 from xiqiao.core.db import db
+from xiqiao.core.storage.statements import built_once
 from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.rulebook.queries import in_force
 
@@ -118,9 +119,15 @@ def notice_periods(round_id: int, station_id: int) -> Iterator[tuple[date, date]
 
 def last_objection_day(round_id: int) -> date | None:
     """Return the last day of the notice or of its amendments; None if there is no notice."""
+    return max(filter(None, db.session.scalars(_last_days(), {"round": round_id})), default=None)
+
+
+@built_once
+def _last_days() -> CompoundSelect[date | None]:
+    round_id: BindParameter[int] = bindparam("round")
     notice = select(Publication.until).filter_by(round_id=round_id, kind=PublicationKind.NOTICE, step=Stage.NOTICE)
     amendments = select(Amendment.until).where(Amendment.round_id == round_id, Amendment.published_at.is_not(None))
-    return max(filter(None, db.session.scalars(notice.union_all(amendments))), default=None)
+    return notice.union_all(amendments)
 
 
 def published_notice_end(round_id: int) -> date | None:

@@ -55,5 +55,7 @@ def refuse_many_ticks(count: int) -> None:
 
 def refuse_long_lists() -> None:
     """Refuse a request with too many values in one field. The box 全部 N 项 counts as N."""
+    if not (request.query_string or request.content_length):
+        return
     counts = [*map(len, request.args.listvalues()), *map(len, request.form.listvalues())]
     refuse_many_ticks(max([request.form.get("everything", 0, type=int), *counts]))

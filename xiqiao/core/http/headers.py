@@ -43,7 +43,7 @@ def init_headers(app: Flask) -> None:
     def headers(response: Response) -> Response:
         response.vary.add("HX-Request")
         response.headers.setdefault("Content-Security-Policy", CONTENT_POLICY)
-        response.headers.update(HEADERS)
+        response.headers.extend(HEADERS)
         if "awaited" in request.cookies and response.headers.get("Content-Disposition", "").startswith("attachment"):
             # This tells the page that the download has begun (35-sending.js).
             response.delete_cookie("awaited", path=cookie_path(), secure=request.is_secure)
