@@ -88,11 +88,7 @@ def _plan_party_days(browser: Browser, base_url: str, camera: Camera) -> None:
         press(page, "预览日期")
         camera.shoot("calendar-5", control(page, "确认日期并保存"))
         page.goto(f"{base_url}calendar/guides")
-        page.locator("main .cards a[href^='/calendar/guides/']").first.click()
-        control(page, "修改").click()
-        camera.shoot(
-            "calendar-6", page.get_by_role("textbox").and_(page.locator("[name=topic]")), control(page, "保存")
-        )
+        camera.shoot("calendar-6", page.locator(".year-topics .control").first)
 
 
 def _hold_party_day(browser: Browser, base_url: str, camera: Camera) -> None:
