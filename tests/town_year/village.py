@@ -107,7 +107,8 @@ def type_minutes(organiser, branch):
 def photograph_book(organiser, branch):
     organiser.attach("Word 文件", "记录本.jpg", picture(colour=(BRANCHES.index(branch) * 40, 0, 0)))
     organiser.click("开始记录")
-    organiser.click_name(f"{branch}党群服务站")
+    assert f"{branch}党群服务站" in organiser.text
+    organiser.click("都对")
     organiser.click_name(MEMBERS[branch][0], near="主持人")
     organiser.click_name(ORGANISER, near="记录人")
     organiser.click_name("0 人")
