@@ -1,6 +1,8 @@
-"""The table of growth alone, on data that are kept from run to run: `python -m bench.growth FOLDER`.
+"""CPU time of pages in a town of ten times the size: `python -m bench.growth FOLDER`.
 
-The first run makes the data in that folder. SCALE, ROUNDS, REQUESTS, ONLY and ENGINE work as in `make bench`.
+The first run makes the data in that folder. SCALE=50 adds a third size, and ROUNDS=9 is steadier than the default 5.
+REQUESTS=20 asks each page 20 times in a round instead of 40. RECORDS=20 makes 20 records a branch instead of 100, and
+TOWNSHIPS=0 does without thousands of members. ONLY and ENGINE work as in `make bench`.
 """
 
 import os
@@ -30,8 +32,8 @@ def main(folder: Path) -> None:
         measure_pages(copies, engine, int(os.environ.get("ROUNDS", "5")), stack)
 
 
-def measure_pages(installations: dict[int, Settings], engine: str, rounds: int, stack: ExitStack) -> Subject:
-    """Serve the installation of each scale, print the table, and return the subject of scale 1."""
+def measure_pages(installations: dict[int, Settings], engine: str, rounds: int, stack: ExitStack) -> None:
+    """Serve the installation of each scale, and print the table."""
     subjects = {
         scale: Subject(stack.enter_context(serving(on_engine(engine, settings, stack), SERVED)))
         for scale, settings in installations.items()
@@ -40,7 +42,6 @@ def measure_pages(installations: dict[int, Settings], engine: str, rounds: int, 
     interleaved(list(subjects.values()), rounds)
     base = subjects[1]
     report.pages(subjects, statements(base.server.settings, base))
-    return base
 
 
 if __name__ == "__main__":

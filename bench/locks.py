@@ -27,14 +27,13 @@ from bench.client import Browser
 from bench.data import installation, kept_installation
 from bench.engines import chosen_engine, copied, on_engine
 from bench.import_jobs import IMPORT_JOBS
-from bench.importing import done, wait_for
 from bench.report import mark
+from bench.rosters import done, wait_for
 from bench.rounds import bring_in_judges, fill_crowd, open_places
-from bench.saving import crowd
-from bench.scans import mark_seconds
+from bench.saving import Post, crowd
 from bench.serving import serving
-from bench.starting import until_at_rest
 from bench.steps import Job
+from bench.usage import until_at_rest
 from tests.support.engines import drop
 from xiqiao import create_app
 from xiqiao.config import Settings
@@ -157,15 +156,25 @@ def _measure_judge(settings: Settings) -> None:
     marks = ((post, number) for number in count(1) for post in posts[login])
     with serving(settings, processes=1) as server, ThreadPoolExecutor(1) as pool:
         judge, office = Browser(server.port, login), Browser(server.port, "lin", timeout=300)
-        mark_seconds(judge, *next(marks))  # compiles its statements and templates
+        _mark_seconds(judge, *next(marks))  # compiles its statements and templates
         until_at_rest(server.process.pid)
         confirmation = pool.submit(office.post, f"{batch}/confirm", **wait_for(office, batch))
         times = []
         while wait([confirmation], timeout=0.2).not_done:
-            times.append(mark_seconds(judge, *next(marks)))  # raises if the mark is refused
+            times.append(_mark_seconds(judge, *next(marks)))  # raises if the mark is refused
         done(confirmation.result())
     stored_count = crowd(settings)[1] - old_count - 1
     print(f"{len(times)} marks sent, {stored_count} stored; the slowest took {max(times):.2f} s")
+
+
+def _mark_seconds(judge: Browser, post: Post, number: int) -> float:
+    """Save an indicator's mark of this number, which differs from the last, and return how long that took."""
+    fields = {"entry": str(1 + number % 2), "reason": "现场看到", "drawn_from": str(number), "token": post.token}
+    begun = time.monotonic()
+    response = judge.post(post.path, **fields)
+    if response.status != 200:
+        raise RuntimeError(f"{post.path}: {response.status}")
+    return time.monotonic() - begun
 
 
 if __name__ == "__main__":

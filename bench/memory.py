@@ -10,11 +10,14 @@ import random
 import sys
 import threading
 import time
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
+from functools import partial
 from io import BytesIO
 from itertools import cycle, islice
 from pathlib import Path
+from types import SimpleNamespace
 from urllib.parse import urlencode
 
 import psutil
@@ -22,16 +25,17 @@ from PIL import Image
 from sqlalchemy import select
 from werkzeug.datastructures import FileStorage
 from werkzeug.test import encode_multipart
+from werkzeug.urls import iri_to_uri
 
 from bench.client import Browser, Response
 from bench.data import installation
 from bench.engines import copied
-from bench.importing import import_roster, invented, workbook
+from bench.rosters import import_roster, invented, workbook
 from bench.rows import ROWS
 from bench.serving import Server, chosen_process_counts, serving
-from bench.starting import MISSPELT_NAME, memory, until_at_rest
-from bench.used import open_every_kind
+from bench.usage import memory, until_at_rest
 from tests.support.cast import unit
+from tests.support.crawl import PAGES_OF_A_KIND, crawl
 from tests.support.engines import drop
 from xiqiao import create_app
 from xiqiao.config import Settings
@@ -119,7 +123,7 @@ def _open_daily_pages(server: Server) -> None:
     browsers = {login: Browser(server.port, login, timeout=120) for login in {row.login for row in rows}}
     for row in islice(cycle(rows), PAGES):
         _checked(browsers[row.login].get(row.path))
-    _checked(browsers["lin"].get(f"/find?{urlencode({'words': MISSPELT_NAME})}"))  # loads the dictionary of sounds
+    _checked(browsers["lin"].get(f"/find?{urlencode({'words': '温佳兴'})}"))  # a misspelt name loads the sounds
 
 
 def _open_every_kind_twice(server: Server, app: Intranet) -> None:
@@ -162,6 +166,27 @@ def _run_nightly_job(app: Intranet) -> None:
                 db.session.refresh(job)
         if job.fault:
             raise RuntimeError(job.fault)
+
+
+def open_every_kind(server: Server, app: Intranet, logins: Sequence[str]) -> list[Callable[[], object]]:
+    """Follow the links on these people's dashboards to one page of each kind. Return a call that repeats each."""
+    opened = defaultdict(lambda: PAGES_OF_A_KIND - 1)  # leaves the crawl one page of each kind
+    visits = []
+    for login in logins:
+        get = partial(_response, Browser(server.port, login, timeout=600))
+        visitor = SimpleNamespace(app=app, client=SimpleNamespace(get=get))
+        visits += [partial(get, path) for path, _, _ in crawl(visitor, "/", "/more", opened=opened, by_words=False)]
+    return visits
+
+
+def _response(browser: Browser, path: str, **_options: object) -> SimpleNamespace:
+    """Open a page, and return as much of a test response as `crawl` reads. The test client's options do not apply."""
+    response = browser.get(iri_to_uri(path))
+    if response.status >= 500:
+        raise RuntimeError(f"{path}: {response.status}")
+    mimetype = response.headers.get("content-type", "").partition(";")[0]
+    text = response.text if mimetype == "text/html" else ""
+    return SimpleNamespace(mimetype=mimetype, text=text, location=response.headers.get("location"))
 
 
 if __name__ == "__main__":

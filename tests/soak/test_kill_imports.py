@@ -7,7 +7,7 @@ from pathlib import Path
 
 from sqlalchemy import delete, func, select, update
 
-from bench.importing import workbook
+from bench.rosters import workbook
 from tests.support.cast import account
 from tests.support.database import count_of
 from tests.support.forked import forked, until

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import select, text
 from sqlalchemy.orm import selectinload
 
-from bench import buffers, data, engines, morning, records, used
+from bench import buffers, data, engines, memory, morning, records
 from bench.client import Response
 from xiqiao.config import load_settings
 from xiqiao.core.db import db
@@ -50,8 +50,8 @@ def test_meeting_records_generated_for_benchmarks_have_attendance_and_are_indexe
 
 def test_benchmark_crawls_through_the_links_of_a_server(app, monkeypatch):
     page = Response(200, {"content-type": "text/html"}, b'<a href="/me"></a>')
-    monkeypatch.setattr(used, "Browser", lambda *_, **__: SimpleNamespace(get=lambda _path: page))
-    assert len(used.open_every_kind(SimpleNamespace(port=0), app, ["lin"])) == 3
+    monkeypatch.setattr(memory, "Browser", lambda *_, **__: SimpleNamespace(get=lambda _path: page))
+    assert len(memory.open_every_kind(SimpleNamespace(port=0), app, ["lin"])) == 3
 
 
 def test_morning_counts_a_page_as_cold_if_it_was_requested_in_the_first_seconds():

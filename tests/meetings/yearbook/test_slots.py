@@ -5,15 +5,30 @@ from contextlib import contextmanager
 import pytest
 from lxml import html
 
-from bench.yearbook import add_photographed_record
-from tests.meetings.ready import page_called
-from tests.support.cast import unit
+from tests.meetings.helpers import committed, started
+from tests.meetings.ready import ALL_ANSWERED, made_ready, page_called
+from tests.support.actions import confirm
+from tests.support.cast import account, unit
 from tests.support.days import ago
 from tests.support.log import logged
+from xiqiao.core.clock import now
+from xiqiao.core.db import db
+from xiqiao.meetings.attachments.actions import add_files
 from xiqiao.meetings.yearbook import views
 from xiqiao.meetings.yearbook.slots import word_slot
 
 BUSY = "正在生成另外两份工作手册"
+
+
+def add_photographed_record(day, pages):
+    """Store a final record of 东一 that has these pages and no text."""
+    meeting = made_ready(started(day=day))
+    for item in meeting.sitting.items:
+        item.text = item.points = item.decision = ""
+    add_files(meeting, pages, by=account("feng"), at=now())
+    meeting.note_answers(*ALL_ANSWERED)
+    confirm(committed(meeting))
+    db.session.commit()
 
 
 @pytest.fixture
