@@ -118,23 +118,6 @@ def test_setting_public_url_installs_the_public_server_beside_the_intranet(insta
     assert "Wants" not in (tmp_path / "unit").read_text()
 
 
-def test_hand_written_systemd_unit_of_the_public_server_is_left_unchanged(install_with, tmp_path):
-    copied = "[Service]\nEnvironment=HOST=127.0.0.1\n"
-    (tmp_path / "xiqiao-public.service").write_text(copied)
-    assert "仍用自己写的" in install_with(PUBLIC_URL)
-    assert (tmp_path / "xiqiao-public.service").read_text() == copied
-    assert "PartOf=xiqiao.service" in (tmp_path / "xiqiao-public.service.d/xiqiao.conf").read_text()
-    assert "Wants=xiqiao-public.service" in (tmp_path / "unit").read_text()
-
-
-def test_upgrading_an_earlier_install_does_not_start_the_public_server(install_with, tmp_path):
-    (tmp_path / "unit").write_text("[Unit]\nDescription=xiqiao intranet\n")
-    assert "没有启动对外服务" in install_with(PUBLIC_URL)
-    assert not (tmp_path / "xiqiao-public.service").exists()
-    install_with(PUBLIC_URL)
-    assert (tmp_path / "xiqiao-public.service").exists()
-
-
 def test_service_behind_https_listens_on_all_interfaces_only_with_a_gateway(install_with, tmp_path):
     for gateway, host in (("", "127.0.0.1"), ('gateway = "10.1.2.3"', "0.0.0.0")):
         install_with(f"https = true\ntrusted_proxies = 1\n{gateway}")

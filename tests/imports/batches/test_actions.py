@@ -150,7 +150,7 @@ def test_batch_questions_stored_by_an_earlier_release_are_still_readable():
 
 
 def test_rows_written_by_an_import_are_loaded_in_chunks(context):
-    assert [*split_keys("abcde", 2)] == ["ab", "cd", "e"]
+    assert [*split_keys("abcde", 2)] == [("a", "b"), ("c", "d"), ("e",)]
     first, _, last = (stored_batch() for _ in range(3))
     traces = [{"id": key} for key in (first.id, *[0] * KEYS_AT_ONCE, last.id)]
     assert load_records(traces, select(Batch)) == {first.id: first, last.id: last}

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 from typing import Any, NamedTuple
 
 from xiqiao.core.authority import Rule, rules
-from xiqiao.core.roles import Role
+from xiqiao.core.roles import Role, role_set
 
 #: Maps packages to the headings under which their rules are listed.
 FEATURES = {
@@ -24,7 +24,13 @@ OTHER_FEATURES = "账号和系统"
 
 def _stub_with_role(role: Role) -> Any:
     """Return a stub of `Person` that holds one role for the whole town, and whose ids match no row."""
-    return SimpleNamespace(id=-1, name="某人", member_id=-1, holds=lambda name, at=None: Role(name) is role)
+    return SimpleNamespace(
+        id=-1,
+        name="某人",
+        member_id=-1,
+        holds=lambda name, at=None: Role(name) is role,
+        own_units=lambda *names: [-1] if role in role_set(names) else [],
+    )
 
 
 class PermissionLine(NamedTuple):
