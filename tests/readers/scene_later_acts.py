@@ -19,7 +19,7 @@ def joined_report(stage):
         ids.append(stage.id_of(Matter, text=texts["text"]))
         stage.send("wen", f"/matters/{ids[-1]}", to=_unit_id(stage, branch), **stage.marked(name, "title"))
     leading, joined = (f"/matters/{key}" for key in ids)
-    stage.send("wen", f"{joined}/joining", other=ids[0])
+    stage.send("wen", f"{joined}/joining", into=ids[0])
     stage.send("su", leading, text="，".join(stage.marked("joint-answer", "text", "phone").values()))
     stage.assert_shown("feng", joined, "joint-answer.text")
 
