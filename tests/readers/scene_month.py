@@ -47,7 +47,7 @@ def party_day_and_its_record(stage):
     page = clerk.open(editor)
     (action,) = (form["action"] for form in page.document.forms if form["fields"].get("question") == "stated")
     clerk.submit(page, action, status=303, value="place chair recorder subjects attendance photographs")
-    assert "都对" not in clerk.open(editor)
+    assert "都对" not in clerk.open(editor).words
     pages = [
         clerk.open(f"{path}/sign-in-sheet"),
         stage.visitor("mai").open(path),

@@ -101,7 +101,7 @@ def test_month_with_theme_photograph_and_distant_members_takes_at_most_17_presse
     before = town.clicks
     with town.part("the day and its record", month=3, day=5, hour=17):
         clerk = at_party_day(town)
-        clerk.attach("＋加照片", "现场.jpg", photograph())
+        clerk.attach("＋加照片", "现场.jpg", photograph("teal"))
         clerk.click_name("上传", near="＋加照片")
         town.clicks -= 1  # with scripts, choosing the file sends it
         summary = record(clerk)
