@@ -30,7 +30,7 @@ from xiqiao.organisation.data_sources import source_labels
 UPLOAD_KEY = re.compile(r"[0-9a-f]{64}")
 
 
-class UploadForm(Form):
+class RubricFileForm(Form):
     file = FileField("考评表", [FileRequired("请选择文件。")], render_kw={"accept": ",".join(SUFFIXES)})
 
 
@@ -38,7 +38,7 @@ class UploadForm(Form):
 class RubricUpload:
     """Outcome of an upload. Without a draft, the form is shown again and asks about `headings`, if any."""
 
-    form: UploadForm
+    form: RubricFileForm
     #: Name of the uploaded file.
     name: str = ""
     draft: RubricDraft | None = None
@@ -53,7 +53,7 @@ def read_upload() -> RubricUpload:
 
 def _read_file() -> RubricUpload:
     """Read an uploaded file. If its columns are unclear, store it, and return a form that asks about them."""
-    form = UploadForm()
+    form = RubricFileForm()
     if not form.validate_on_submit():
         return RubricUpload(form)
     name = form.file.data.filename or ""
@@ -115,12 +115,12 @@ def _store_sheets(name: str, sheets: Sequence[RawSheet], headings: Sequence[Colu
     return key
 
 
-def _columns_form(key: str, headings: Sequence[ColumnHeading]) -> UploadForm:
+def _columns_form(key: str, headings: Sequence[ColumnHeading]) -> RubricFileForm:
     """Build the form with a question for each column in place of the file."""
     # Several columns can be 评分标准, so one that is read as such must not use up that choice.
     headings = [
         heading._replace(key="", likely_key="text") if heading.key == "text" else heading for heading in headings
     ]
     fields = column_fields(headings, COLUMNS, {}) | {"file": None, "table": HiddenField(default=key)}
-    form: UploadForm = type("RubricColumnsForm", (UploadForm,), fields)()
+    form: RubricFileForm = type("RubricColumnsForm", (RubricFileForm,), fields)()
     return form
