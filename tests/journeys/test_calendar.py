@@ -90,6 +90,8 @@ def test_arrivals_of_a_branch_of_thirty_are_recorded_in_three_taps(walker, house
     feng.press("到场")
     feng.sees("已登记 28 人到场。")
     feng.press("开始记录")
+    feng.sees("其余 28 人到会")
+    feng.page.get_by_role("button", name="都对").click()
     feng.sees("实到 28 人，缺席 2 人")
 
 
