@@ -145,7 +145,7 @@ def test_merger_changes_the_hall_of_coming_days_only(halls):
     end(unit("樵东村"), unit("樵西村"))
     events = events_of(series, "东一")
     names = own_halls(events)
-    assert {(event.ends_at < now(), names[event.id]) for event in events} == {(True, "樵东村站"), (False, "地点待定")}
+    assert {(event.ends_at < now(), names[event.id]) for event in events} == {(True, "樵东村站"), (False, "樵西村站")}
 
 
 @pytest.mark.both_engines
@@ -154,7 +154,7 @@ def test_past_day_keeps_its_hall_after_a_merger_and_an_edit_and_coming_ones_rega
     past, *_, coming = (event.id for event in events_of(series, "东一"))
     hall_id, village, lin = hall.id, f"/units/{unit('樵东村').id}", visitor("lin")
     lin.fill_in(f"{village}/end", successor_id=unit("樵西村").id, on=today(), basis="批复")
-    assert "地点待定" in lin.open(f"/calendar/events/{coming}")
+    assert "樵西村站" in lin.open(f"/calendar/events/{coming}")
     lin.fill_in(f"/calendar/events/{past}/edit", content="补记内容")
     assert (loaded(past).content, loaded(past).hall_id) == ("补记内容", hall_id)
     lin.fill_in(village, f"{village}/end/withdrawal")
