@@ -15,7 +15,7 @@ from sqlalchemy.orm import joinedload
 from xiqiao.accounts.grants.queries import effective_grants
 from xiqiao.accounts.models import HERE, Account, Grant
 from xiqiao.core.clock import today
-from xiqiao.core.db import db
+from xiqiao.core.db import db, row_or_none
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.roles import ADMINISTRATORS, ESSENTIAL, Role
 from xiqiao.members.models import Member
@@ -72,7 +72,7 @@ def is_shut_out(account: Account, on: date) -> bool:
 
     The account of an administrator stays open until somebody else can use the role.
     """
-    member = db.session.get(Member, account.member_id) if account.member_id else None
+    member = row_or_none(Member, account.member_id)
     if member is None or member.standing in HERE:
         return False
     admin_roles = {grant.role for grant in effective_grants(account.id, on)} & ADMINISTRATORS
