@@ -4,7 +4,6 @@ Their URLs are written as in apprise (`wecombot://KEY`, `dingtalk://SECRET@TOKEN
 of a robot. Messages go to robots directly (`robots`), and to all other services through apprise.
 """
 
-import hashlib
 import time
 from importlib import import_module
 from importlib.util import find_spec
@@ -12,6 +11,7 @@ from typing import Any
 
 from flask import current_app
 
+from xiqiao.core.text.fingerprints import text_digest
 from xiqiao.jobs.robots import RESPONSE_SECONDS, NotSent, Unsure, robot_of
 
 
@@ -27,7 +27,7 @@ def channels() -> list[str]:
 
 def digest_of(channel: str) -> str:
     """Return the digest under which the database refers to a channel, since its URL is secret."""
-    return hashlib.sha256(channel.encode()).hexdigest()[:12]
+    return text_digest(channel)[:12]
 
 
 def is_apprise_missing() -> bool:

@@ -13,7 +13,7 @@ from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.results.announcements import announced_stars
 from xiqiao.appraisal.results.case_reader import case_of
 from xiqiao.appraisal.results.explanation import derivation_of
-from xiqiao.appraisal.results.ledger import StationOutcome, digest_of, ledger_of, outcomes_of
+from xiqiao.appraisal.results.ledger import StationOutcome, ledger_of, outcomes_of
 from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.list_remarks import add_list_remarks
 from xiqiao.appraisal.results.models import Result, ResultSet, SetState
@@ -24,6 +24,7 @@ from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken, refuse
+from xiqiao.core.text.fingerprints import text_digest
 
 
 def _refuse_unready(round_: Round) -> None:
@@ -58,7 +59,7 @@ def compute_results(round_: Round, reason: str, *, by: Person, at: datetime) -> 
         state=SetState.PROPOSED,
         reason=reason,
         ledger=ledger,
-        digest=digest_of(ledger),
+        digest=text_digest(ledger),
         made_at=at,
         made_by_name=by.name,
         results=[_result(position, outcome, round_) for position, outcome in enumerate(outcomes, 1)],

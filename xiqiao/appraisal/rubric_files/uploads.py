@@ -1,6 +1,5 @@
 """Upload of a table of indicators. If its columns are unclear, the file is stored until the person has named them."""
 
-import hashlib
 import json
 import re
 from collections.abc import Sequence
@@ -16,6 +15,7 @@ from xiqiao.appraisal.rubrics.drafts import RubricDraft
 from xiqiao.core.db import reading_aside
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.forms import Form
+from xiqiao.core.text.fingerprints import text_digest
 from xiqiao.imports.batches.files import folder
 from xiqiao.imports.batches.forms import column_answers, column_fields
 from xiqiao.imports.batches.rereading import refuse_duplicates
@@ -109,7 +109,7 @@ def _store_sheets(name: str, sheets: Sequence[RawSheet], headings: Sequence[Colu
     """Store the parsed sheets in the imports' staging folder, whose cleanup removes them. Return their key."""
     upload = {"name": name, "sheets": [*map(sheet_as_json, sheets)], "headings": [*map(heading_as_json, headings)]}
     content = json.dumps(upload, ensure_ascii=False)
-    key = hashlib.sha256(content.encode()).hexdigest()
+    key = text_digest(content)
     folder().mkdir(exist_ok=True)
     (folder() / f"{key}.json").write_text(content, "utf-8")
     return key

@@ -1,8 +1,13 @@
-"""Short digests that show whether a text has changed."""
+"""Digests that show whether a text has changed."""
 
 from hashlib import sha256
 
 
+def text_digest(text: str) -> str:
+    """Return the SHA-256 of the text's UTF-8, in hex digits. Results are stored, so the method must not change."""
+    return sha256(text.encode()).hexdigest()
+
+
 def text_fingerprint(text: str) -> str:
-    """Return 16 hex digits of the text's SHA-256. Some results are stored, so the method must not change."""
-    return sha256(text.encode()).hexdigest()[:16]
+    """Return the first 16 digits of `text_digest`. Some results are stored, so the length must not change."""
+    return text_digest(text)[:16]

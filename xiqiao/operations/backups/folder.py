@@ -1,9 +1,9 @@
 """The configured backup folder: mark it as ours, and check that it exists, is mounted and is still ours."""
 
-import hashlib
 from contextlib import suppress
 from pathlib import Path
 
+from xiqiao.core.text.fingerprints import text_digest
 from xiqiao.file_owners import mkdir_command
 from xiqiao.operations.settings import settings
 
@@ -44,7 +44,7 @@ def other_owner_error() -> str:
 
 def owner_mark() -> bytes:
     """Return the fingerprint of this installation. It includes the folder, since a trial copy has the same key."""
-    return hashlib.sha256(f"{settings().instance} {settings().secret_key}".encode()).hexdigest().encode()
+    return text_digest(f"{settings().instance} {settings().secret_key}").encode()
 
 
 def disk_note() -> Path:
