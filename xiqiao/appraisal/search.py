@@ -11,7 +11,7 @@ from xiqiao.appraisal.models import Judge, Round
 from xiqiao.appraisal.texts import short_title
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.db import db
-from xiqiao.core.roles import OFFICE, READERS
+from xiqiao.core.roles import TOWN_READERS
 from xiqiao.core.search.registry import Catalogue, Hit, finds
 from xiqiao.core.search.words import spellings
 from xiqiao.core.storage.cache import cached
@@ -46,7 +46,7 @@ def _judges() -> Catalogue[Any]:
 @finds("人", "list_rounds")
 def find_judges(person: Person, search_terms: Sequence[str]) -> Iterator[Hit]:
     """Find judges by name, if this person may read the panels of all rounds."""
-    if holds_any(person, (*OFFICE, *READERS)):
+    if holds_any(person, TOWN_READERS):
         for name, pinyin, round_id, title in _judges().first(search_terms):
             url = url_for("panel.show", round_id=round_id)
             yield Hit(name, url=url, note=f"评委，{short_title(title)}", names=spellings(pinyin))

@@ -3,7 +3,7 @@
 from operator import attrgetter
 
 from xiqiao.core.authority import by_roles
-from xiqiao.core.roles import BRANCH, LOCAL, OFFICE, READERS, by_unit
+from xiqiao.core.roles import BRANCH, LOCAL, OFFICE, TOWN_READERS, by_unit
 
 by_roles(
     "list_members",
@@ -52,7 +52,7 @@ by_unit(
     "read_figures",
     "查看基本情况（人数统计）：党建办、镇领导、复核人、纪检；本单位或上级的书记、文书、审核人。",
     refusal="基本情况由党建办、镇领导和本单位查看。",
-    town=(*OFFICE, *READERS),
+    town=TOWN_READERS,
 )
 by_unit(
     "name_members",

@@ -11,7 +11,7 @@ from xiqiao.appraisal.stations.transitions import NEXT_IF_APPROVED
 from xiqiao.core.authority import Person, holds_any, may, require_user
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.roles import LOCAL, OFFICE, READERS
+from xiqiao.core.roles import LOCAL, TOWN_READERS
 from xiqiao.core.storage.statements import built_once
 from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.organisation.models import Unit
@@ -38,7 +38,7 @@ def visible_stations(person: Person) -> Select[Station]:
     """
     query = select(Station).join(Station.unit).order_by(tree_order(Unit.path), Station.id)
     query = query.options(contains_eager(Station.unit), joinedload(Station.round))
-    if holds_any(person, (*OFFICE, *READERS)):
+    if holds_any(person, TOWN_READERS):
         return query
     conditions = [Unit.path.startswith(path, autoescape=True) for path in person.reach(*LOCAL)]
     if person.holds("judge"):
