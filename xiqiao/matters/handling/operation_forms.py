@@ -1,6 +1,6 @@
 """Forms for the operations in `acts`, such as extending a deadline or undoing a step."""
 
-from typing import Any, Self
+from typing import Any
 
 from flask import request
 from flask_login import current_user
@@ -40,11 +40,8 @@ class UndoStepForm(MatterReasonForm):
     step = ChosenField("哪一步", coerce=int)
     asks_first = "step"
 
-    @classmethod
-    def for_matter(cls, matter: Matter, **options: Any) -> Self:
-        form = super().for_matter(matter, **options)
-        form.step.choices = choices((step.id, _step_label(step)) for step in steps_to_undo(matter, current_user))
-        return form
+    def adapt_to(self, matter: Matter) -> None:
+        self.step.choices = choices((step.id, _step_label(step)) for step in steps_to_undo(matter, current_user))
 
 
 class RewritingForm(StepForm):
@@ -54,14 +51,11 @@ class RewritingForm(StepForm):
     text = text_field("改成", 2000, "请写明改成什么。", hint=READ_BY, rows=3)
     asks_first = "step"
 
-    @classmethod
-    def for_matter(cls, matter: Matter, **options: Any) -> Self:
-        form = super().for_matter(matter, **options)
-        form.step.choices = choices(
+    def adapt_to(self, matter: Matter) -> None:
+        self.step.choices = choices(
             (step.id, f"{_step_label(step)}：{shortened(without_phones(step.text), 30)}")
             for step in rewritable_steps(matter, current_user)
         )
-        return form
 
 
 def _step_label(step: Step) -> str:
@@ -82,15 +76,12 @@ class NamingForm(StepForm):
     def stored_values(cls, matter: Matter) -> dict[str, Any]:
         return {"title": matter.title, "text": matter.text}
 
-    @classmethod
-    def for_matter(cls, matter: Matter, **options: Any) -> Self:
-        form = super().for_matter(matter, **options)
+    def adapt_to(self, matter: Matter) -> None:
         is_voted = any(is_vote(step) and step.is_carried_out for step in matter.steps)
         # A text that was voted on is final. For a project, the note with the old text would be visible to its
         # responsible unit, which may not read the original request.
         if matter.track is Track.PROJECT or is_voted:
-            form.drop("text")
-        return form
+            self.drop("text")
 
 
 class JoiningForm(StepForm):
@@ -104,11 +95,8 @@ class JoiningForm(StepForm):
         description=ReadByFew("答复，包括已经给过的，两件事的反映人都在回执上看得到"),
     )
 
-    @classmethod
-    def for_matter(cls, matter: Matter, **options: Any) -> Self:
-        form = super().for_matter(matter, **options)
-        if not form.is_submitted():
-            form.other.data = request.args.get("into", type=int)
+    def adapt_to(self, matter: Matter) -> None:
+        if not self.is_submitted():
+            self.other.data = request.args.get("into", type=int)
         reports = joinable_to(matter, current_user)
-        form.other.choices = choices((report.id, f"{report.code}　{display_title(report)}") for report in reports)
-        return form
+        self.other.choices = choices((report.id, f"{report.code}　{display_title(report)}") for report in reports)
