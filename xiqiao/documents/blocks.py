@@ -9,7 +9,7 @@ On any other page with a 打印 button, put folds that hold content inside `data
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from itertools import takewhile
+from itertools import batched, takewhile
 from typing import NamedTuple
 
 #: Most rows of a table that are kept on one page.
@@ -328,7 +328,7 @@ class Signatures(Block):
     @property
     def pairs(self) -> list[Sequence[str]]:
         """Return the roles by lines, two on each."""
-        return [self.roles[start : start + 2] for start in range(0, len(self.roles), 2)]
+        return list(batched(self.roles, 2, strict=False))
 
     @property
     def is_day_shared(self) -> bool:

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from functools import cache
+from itertools import batched
 from typing import Any
 
 from sqlalchemy import ForeignKey, FromClause, select
@@ -23,7 +24,7 @@ def rows_referring(key: ForeignKey, rows: Sequence[Mapping[str, Any]]) -> list[d
     """Return the rows that refer to one of these rows by this foreign key. The session is not flushed."""
     values = [row[key.column.name] for row in rows]
     dependants = list[dict[str, Any]]()
-    for start in range(0, len(values), VALUES_AT_ONCE):
-        query = select(key.parent.table).where(key.parent.in_(values[start : start + VALUES_AT_ONCE]))
+    for some_values in batched(values, VALUES_AT_ONCE, strict=False):
+        query = select(key.parent.table).where(key.parent.in_(some_values))
         dependants += map(dict, db.session.connection().execute(query).mappings())
     return dependants
