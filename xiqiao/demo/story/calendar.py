@@ -11,7 +11,6 @@ from xiqiao.calendar.days.lunar import day_of_lunar
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.calendar.events.actions import move_event
-from xiqiao.calendar.guides.actions import publish_guide, save_guide
 from xiqiao.calendar.models import Answer, Audience, Event
 from xiqiao.calendar.photographs.actions import add_photographs
 from xiqiao.calendar.queries import WHOLE_EVENTS
@@ -91,15 +90,7 @@ def publish_guides(maker: CalendarMaker) -> None:
     themes = rows_of("party_days")
     for months in range(-max(MONTHS_OF_RECORDS, maker.today.month - 1), GUIDES_AHEAD + 1):
         month = later(maker.today.replace(day=1), months=months)
-        values = {
-            "topic": themes[month.month - 1]["title"],
-            "acts": "重温入党誓词\n交纳党费\n过政治生日",
-            "readings": "上级党组织印发的学习材料",
-            "headings": "传达学习\n民主议事\n本月实事进展",
-            "source": "镇党建办月度安排",
-        }
-        guide = save_guide(month.year, month.month, values, version=None, by=maker.office)
-        publish_guide(guide, by=maker.office, at=maker.at)
+        maker.publish_guide(month, themes[month.month - 1]["title"])
 
 
 def prepare_party_day(maker: CalendarMaker) -> None:
