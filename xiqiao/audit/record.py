@@ -51,7 +51,7 @@ def record_each(
     facts_by_entry: Sequence[Mapping[str, Any]],
     *,
     by: Person | None,
-    about: Any = None,
+    about: Any,
     unit_path: str = NOTHING,
 ) -> None:
     """Append one entry for each set of facts, in a single statement. The other arguments are those of `audit_log`."""

@@ -461,7 +461,7 @@ def write(
     return paragraph
 
 
-def add_runs(paragraph: Paragraph, runs: blocks.Runs, size: int = THIRD) -> None:
+def add_runs(paragraph: Paragraph, runs: blocks.Runs, size: int) -> None:
     for run in runs:
         _run(paragraph, run.text, font=TEXT, size=size, is_bold=run.is_bold)
 

@@ -26,7 +26,7 @@ def run_script(script: Path, *arguments: str, timeout: float, message: bytes | N
     return json.loads(output_of([sys.executable, flag, str(script), *arguments], timeout, message))
 
 
-def output_of(command: Sequence[str], timeout: float, message: bytes | None = None) -> bytes:
+def output_of(command: Sequence[str], timeout: float, message: bytes | None) -> bytes:
     """Run a command with `message` as its input. Raises TimeoutExpired, and RuleBroken if a library is missing.
 
     It gets a process group of its own, since Ctrl-C reaches every process in the group of the terminal.

@@ -35,7 +35,7 @@ def serve_in_one_process(
     preparing: BaseProcess,
     *,
     has_worker: bool,
-    before_cut_off: Callable[[], None] = lambda: None,
+    before_cut_off: Callable[[], None],
 ) -> None:
     """Run server and worker until `stop` is set. If either fails, exit with status 1, so that systemd restarts both.
 

@@ -88,10 +88,10 @@ class Leaver:
         named_places = places().where(or_(Place.contact == self.name, Place.phone.in_(self.phones)))
         return db.session.scalars(events.options(joinedload(Event.unit))).all(), db.session.scalars(named_places).all()
 
-    def is_contact(self, phone: str | None, workplace: Unit | None = None) -> bool:
+    def is_contact(self, phone: str | None, workplace: Unit | None) -> bool:
         """Return whether a contact of this name is the leaver. Beside a namesake in the unit, only a phone tells.
 
-        The unit is `workplace`, by default the leaver's own. Outside their own, another mobile means another person,
+        The unit is `workplace`, or else the leaver's own. Outside their own, another mobile means another person,
         such as a villager whom the register does not know.
         """
         unit = workplace or self.unit

@@ -94,7 +94,7 @@ def _of_first_roster(stays: Sequence[_Stay]) -> list[_Stay]:
     return [stay for stay in imported if stay.original.batch_id == first.batch_id or stay.original.since <= first_day]
 
 
-def late_roster_start(unit: Unit, on: date, member_ids: Collection[int] | None = None) -> date | None:
+def late_roster_start(unit: Unit, on: date, member_ids: Collection[int] | None) -> date | None:
     """Return the start of the unit's first members, if a roster of the day `on` would put some of them on its roll.
 
     With `member_ids`, only these members count.

@@ -131,7 +131,7 @@ def make_room(sources: Sequence[AttachmentSource]) -> bool:
     return bool(old_backups)
 
 
-def write_backup(part: Path, sources: Sequence[AttachmentSource] = (), *, has_made_room: bool = False) -> Backup:
+def write_backup(part: Path, sources: Sequence[AttachmentSource], *, has_made_room: bool) -> Backup:
     """Copy everything into the folder `part`, then give it its final name. Raises BackupError."""
     facts = {"made_at": now().isoformat(), "engine": db.engine.name, **dump(part)}
     if facts["head"] is None:
