@@ -7,10 +7,10 @@ from decimal import Decimal
 
 from sqlalchemy import exists, func, select
 
-from xiqiao.appraisal.models import Inapplicable, Round, SelfMark, Station
+from xiqiao.appraisal.models import Round, SelfMark, Station
 from xiqiao.appraisal.rubrics.indicators import ADJUSTMENT_KINDS
 from xiqiao.appraisal.rubrics.models import Indicator
-from xiqiao.appraisal.sheets.queries import judged_indicators
+from xiqiao.appraisal.sheets.queries import is_inapplicable, judged_indicators
 from xiqiao.appraisal.stations.transitions import OPEN
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person, may
@@ -29,15 +29,12 @@ def self_score(station: Station, indicator: Indicator) -> SelfScore:
 
 def self_totals(stations: Sequence[Station]) -> dict[int, Decimal | None]:
     """Return the sum of the applicable self-scores by station id. A station without any is omitted."""
-    is_inapplicable = exists().where(
-        Inapplicable.station_id == SelfMark.station_id, Inapplicable.indicator_id == SelfMark.indicator_id
-    )
     totals = (
         select(SelfMark.station_id, func.sum(SelfMark.points))
         .where(
             SelfMark.station_id.in_([station.id for station in stations]),
             SelfMark.points.is_not(None),
-            ~is_inapplicable,
+            ~is_inapplicable(SelfMark.station_id, SelfMark.indicator_id),
         )
         .group_by(SelfMark.station_id)
     )
@@ -49,10 +46,9 @@ def missing_self_scores(round_: Round) -> Counter[int]:
     is_filled = exists().where(
         SelfMark.station_id == Station.id, SelfMark.indicator_id == Indicator.id, SelfMark.points.is_not(None)
     )
-    is_inapplicable = exists().where(Inapplicable.station_id == Station.id, Inapplicable.indicator_id == Indicator.id)
     items = select(Station.id).join(Indicator, Indicator.rubric_id == round_.rubric_id)
     items = items.where(Station.round_id == round_.id, Indicator.kind.not_in(ADJUSTMENT_KINDS))
-    return Counter(db.session.scalars(items.where(~is_filled, ~is_inapplicable)))
+    return Counter(db.session.scalars(items.where(~is_filled, ~is_inapplicable())))
 
 
 @dataclass(frozen=True)
