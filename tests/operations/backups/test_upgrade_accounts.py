@@ -1,4 +1,4 @@
-"""Migration 0150: stored answers about old words and planned visits get their account where the log is certain."""
+"""Migration 0150: stored answers about old words and visits get their account where the log is certain."""
 
 import pytest
 from flask_migrate import downgrade, upgrade
@@ -8,13 +8,13 @@ from tests.meetings.helpers import loaded
 from tests.meetings.ready import finalised
 from tests.meetings.village import open_account
 from tests.support.actions import reopen
-from tests.support.cast import account, member
+from tests.support.cast import account, member, unit
 from tests.support.days import soon
-from xiqiao.core.clock import now
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.workflow.old_words import OldWords, answer_old_words
 from xiqiao.members.models import Visit
-from xiqiao.members.visits.actions import plan_visit
+from xiqiao.members.visits.actions import make_visit, plan_visit
 from xiqiao.operations.schema import MIGRATIONS
 
 pytestmark = pytest.mark.both_engines
@@ -49,3 +49,26 @@ def test_visit_gets_its_account_unless_namesakes_have_planned_for_the_member(con
     migrate_again()
     planners = db.session.scalars(select(Visit.planned_by_id).where(Visit.id.in_(ids)).order_by(Visit.id)).all()
     assert planners == [account("feng").id, account("wen").id, account("namesake").id, None, None]
+
+
+def test_note_gets_its_writer_unless_several_of_those_named_have_entered_one(context):
+    open_account("namesake", "冯月好", "东一")
+    entries = [
+        ("何炳坤", "feng"),
+        ("何炳坤", "wen"),
+        ("关树根", "namesake"),
+        ("潘秀珍", "feng"),
+        ("潘秀珍", "namesake"),
+    ]
+    visits = [plan_visit(member(name), "慰问", today(), by=account("zhou")) for name, _ in entries]
+    visits.append(
+        Visit(unit=unit("樵东村"), member=None, purpose="直联", planned_for=today(), planned_by_name="林", version=1)
+    )
+    for visit, login in zip(visits, [*(login for _, login in entries), "lin"], strict=True):
+        make_visit(visit, made_on=today(), made_by="梁彩霞", note="", version=visit.version, by=account(login))
+    db.session.add_all(visits)
+    db.session.flush()
+    ids = [visit.id for visit in visits]
+    migrate_again()
+    writers = db.session.scalars(select(Visit.writer_id).where(Visit.id.in_(ids)).order_by(Visit.id)).all()
+    assert writers == [*(account(login).id for login in ("feng", "wen", "namesake")), None, None, account("lin").id]
