@@ -139,14 +139,15 @@ def test_press_is_refused_after_the_meeting_number_has_changed(day, in_db):
     assert in_db(lambda: loaded(1).sitting.place) == ""
 
 
-def test_online_reply_after_a_wrong_tick_is_proposed_instead_of_an_absence(day, in_db):
+@pytest.mark.parametrize("name", ["潘秀珍", ON_LEAVE])
+def test_online_reply_after_a_tick_or_a_leave_is_proposed_instead_of_an_absence(day, in_db, name):
     day.tick_all()
     day.begin()
-    key = in_db(lambda: member("潘秀珍").id)
+    key = in_db(lambda: member(name).id)
     day.clerk.fill_in(f"{day.path}/replies", chosen=key, act="online")
-    assert day.marks("潘秀珍") == [(None, None)]
+    assert day.marks(name) == [(None, None)]
     day.confirm()
-    assert day.marks("潘秀珍") == [("线上", None)]
+    assert day.marks(name) == [("线上", None)]
 
 
 def test_first_six_photographs_go_into_the_record(day):
