@@ -10,7 +10,7 @@ from sqlalchemy.orm import contains_eager
 from xiqiao.calendar.days.recurrence import last_day_of
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import OPEN_STATES, PARTY_DAY, PUBLISHED_STATES, Event, EventUnit, Part
-from xiqiao.core.db import db
+from xiqiao.core.db import db, rows_with_ids
 from xiqiao.core.display.formatting import first_five
 from xiqiao.core.storage.tree_order import tree_order
 from xiqiao.organisation.models import BRANCH_FORMS, Unit, UnitForm
@@ -64,7 +64,7 @@ def village_drafts_warning(drafts: Select[Event]) -> str:
     has_branches = Event.parts.any(EventUnit.unit.has(Unit.form.in_(BRANCH_FORMS)))
     party_days = drafts.where(Event.is_of_kind(PARTY_DAY), ~has_branches)
     holder_ids = set(db.session.scalars(party_days.with_only_columns(Event.unit_id)))
-    return _warning_text(db.session.scalars(select(Unit).where(Unit.id.in_(holder_ids)).order_by(Unit.id)).all())
+    return _warning_text(rows_with_ids(Unit, holder_ids))
 
 
 def _warning_text(holders: Sequence[Unit]) -> str:

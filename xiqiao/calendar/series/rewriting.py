@@ -27,7 +27,7 @@ from xiqiao.calendar.series.imported_days import replace_imported_days
 from xiqiao.calendar.settings import MONTHS_AHEAD
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now, today
-from xiqiao.core.db import db
+from xiqiao.core.db import db, row_or_none
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.jobs.models import Job, JobState
@@ -213,7 +213,7 @@ def continue_rewriting(
         old_series=db.session.get_one(Series, former_id) if former_id else None,
         since=date.fromisoformat(since),
         reason=reason,
-        by=db.session.get(Account, by_id) if by_id else None,
+        by=row_or_none(Account, by_id),
         at=now(),
         today=today(),
         is_strict=False,
