@@ -10,7 +10,7 @@ from xiqiao.accounts.models import Account
 from xiqiao.core.authority import Person, holds_any
 from xiqiao.core.clock import today
 from xiqiao.core.db import db, once_a_transaction
-from xiqiao.core.roles import BRANCH, LOCAL, OFFICE, READERS
+from xiqiao.core.roles import BRANCH, LOCAL, TOWN_READERS
 from xiqiao.core.storage.cache import cached
 from xiqiao.core.storage.statements import built_once
 from xiqiao.core.storage.tree_order import tree_order
@@ -32,7 +32,7 @@ def existing_units_at(paths: Collection[str]) -> Sequence[Unit]:
 
 def units_of_roles(person: Person) -> Sequence[Unit]:
     """Return the units at which a person holds a role. For the office and its readers this is the town."""
-    is_of_town = holds_any(person, (*OFFICE, *READERS))
+    is_of_town = holds_any(person, TOWN_READERS)
     is_own = Unit.parent_id.is_(None) if is_of_town else Unit.path.in_(person.reach(*LOCAL))
     return db.session.scalars(select(Unit).where(is_own).order_by(tree_order(Unit.path))).all()
 

@@ -9,7 +9,7 @@ from xiqiao.calendar.days.working_days import Days, working_days_between
 from xiqiao.core.authority import Person, holds_any, may, require_user
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
-from xiqiao.core.roles import LOCAL, OFFICE, READERS
+from xiqiao.core.roles import LOCAL, TOWN_READERS
 from xiqiao.meetings.models import Meeting, Task, TaskOwner
 from xiqiao.meetings.policy import is_from_criticism, is_insider
 from xiqiao.meetings.queries import NO_MEMBER, TASK_ORIGIN
@@ -37,7 +37,7 @@ def is_owner(person: Person) -> ColumnElement[bool]:
 def visible_tasks(person: Person) -> Select[Task]:
     """Select the tasks that the person sees, by due date; tasks without one and closed tasks are last."""
     tasks = select(Task).order_by(Task.closed_on.is_not(None), Task.due_on.is_(None), Task.due_on, Task.id)
-    if holds_any(person, (*OFFICE, *READERS)):
+    if holds_any(person, TOWN_READERS):
         return tasks
     return tasks.where(or_(is_owner(person), Task.unit_id.in_(ids_inside(person.reach(*LOCAL)))))
 
