@@ -13,7 +13,17 @@ from xiqiao.calendar.days.recurrence import Occurrence, Repeat, RepeatRule, Sche
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.calendar.events.plan import Plan, write_shared_values
 from xiqiao.calendar.events.record_hooks import required_kind_keys
-from xiqiao.calendar.models import OPEN_STATES, PARTY_DAY, Audience, Event, EventState, Kind, Planned, Theme
+from xiqiao.calendar.models import (
+    OPEN_STATES,
+    PARTY_DAY,
+    Audience,
+    Event,
+    EventState,
+    Kind,
+    Planned,
+    Theme,
+    has_any_kind,
+)
 from xiqiao.calendar.settings import MONTHS_AHEAD
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import start_of_day
@@ -305,7 +315,7 @@ def preview_of(series: Series, today: date, *, replaced: Series | None = None) -
             Event.unit_id.in_([unit.id for unit in (series.unit, *series.units)]),
             is_in_months if series.repeat in MONTHLY else Event.day.in_(days),
             Event.state != EventState.CANCELLED,
-            Event.kinds.any(Kind.id.in_([kind.id for kind in series.kinds])),
+            has_any_kind(Event.kinds, series.kinds),
             Event.series_id.is_distinct_from(replaced.id) if replaced else true(),
         )
         .group_by(Event.title)

@@ -6,7 +6,7 @@ from datetime import datetime
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.texts import event_time_text
 from xiqiao.calendar.events.plan import Plan, plan_of
-from xiqiao.calendar.models import Audience, Event, Part, Whose
+from xiqiao.calendar.models import Audience, Event, Part, Whose, kinds_text
 from xiqiao.core.clock import local
 from xiqiao.core.descriptions import labels_of
 from xiqiao.organisation.town_names import TownNames
@@ -23,7 +23,7 @@ def texts_of(event: Event) -> dict[str, str]:
     texts = {name: _value_text(value) for name, value in vars(plan_of(event)).items() if name in COLUMN_LABELS}
     return texts | {
         "time": event_time_text(event),
-        "kinds": "、".join(kind.name for kind in event.kinds),
+        "kinds": kinds_text(event.kinds),
         "holders": units_text(sorted(event.units_as(Part.HOLDER), key=lambda unit: unit.short_name), event.day),
         "audience": audience_text(event),
     }

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Sequence
 
 from sqlalchemy import Select, select
 
-from xiqiao.calendar.models import ACTIVITY, Event, EventState, Kind, Theme, Whose
+from xiqiao.calendar.models import ACTIVITY, Event, EventState, Kind, Theme, Whose, has_any_kind, kinds_text
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import shortened
 from xiqiao.core.storage.statements import built_once
@@ -50,7 +50,7 @@ def usual_theme(of_kinds: Sequence[Kind], year: int, unit_id: int | None = None)
 
 
 def _last_theme(of_kinds: Sequence[Kind], unit_id: int | None) -> Theme | None:
-    has_kind = Event.kinds.any(Kind.id.in_([kind.id for kind in of_kinds]))
+    has_kind = has_any_kind(Event.kinds, of_kinds)
     used_themes = select(Theme).join(Event).where(has_kind, Event.state != EventState.DRAFT, ~Theme.needs_teaching)
     if unit_id is not None:
         used_themes = used_themes.where(Event.unit_id == unit_id)
@@ -74,7 +74,7 @@ def kinds_by_ids(kind_ids: Sequence[int]) -> list[Kind]:
 
 def default_title(of_kinds: Sequence[Kind]) -> str:
     """Return the default title of an event: the names of its kinds."""
-    return shortened("、".join(kind.name for kind in of_kinds), 60)
+    return shortened(kinds_text(of_kinds), 60)
 
 
 def kind_finder(all_kinds: Iterable[Kind]) -> Callable[[str], list[Kind]]:
