@@ -38,7 +38,7 @@ def unit_for(rule: str, unit_id: int) -> Unit:
     return unit
 
 
-def own_units_page(heading: str, endpoint: str, arguments: Mapping[str, Any] | None = None) -> Response:
+def own_units_page(heading: str, endpoint: str, arguments: Mapping[str, Any] | None) -> Response:
     """Let the person choose one of their units, or redirect to it if they have only one. Both keep `arguments`."""
     units = units_of_roles(require_user())
     if len(units) == 1:

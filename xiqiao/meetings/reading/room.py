@@ -136,7 +136,7 @@ def _cells_to_fill_in(cells: Sequence[str]) -> list[int]:
     return (blanks or [last]) if is_blank or _SIGNATURE.search(text) else []
 
 
-def fitted(lines: Sequence[str], *, is_table_form: bool = False) -> str:
+def fitted(lines: Sequence[str], *, is_table_form: bool) -> str:
     """Join the lines into a text, and shrink its blank space for handwriting if it then prints on one page.
 
     Space for signatures shrinks last. The aim is one page in both Word and a browser, if possible with a line to spare,
