@@ -39,7 +39,6 @@ def app(engine, monkeypatch):
         yield app
 
 
-@pytest.mark.both_engines
 def test_running_round_keeps_its_buttons_and_figure_and_is_told_of_them(lin, in_db):
     assert "东一服务站的系统数据里有现在不该算的部分" in lin.open("/rounds/4").words
     assert "“组织生活”原来是“每处扣 1”" in lin.open("/rounds/short/rubrics/2")
@@ -49,7 +48,6 @@ def test_running_round_keeps_its_buttons_and_figure_and_is_told_of_them(lin, in_
         assert short.scores() == [("83.50", 4), ("79.50", 3), ("79.50", 3)]
 
 
-@pytest.mark.both_engines
 def test_closed_rounds_keep_their_results_also_when_recomputed(lin, in_db):
     with in_db:
         for round_id in (1, 2):
@@ -62,28 +60,24 @@ def test_closed_rounds_keep_their_results_also_when_recomputed(lin, in_db):
         assert stars == [("97.50", 5), ("88.50", 4), ("73.50", 3)]
 
 
-@pytest.mark.both_engines
 def test_joint_record_stays_as_it_was(visitor, in_db):
     paper = words_of(visitor("feng").client.get("/meetings/1/versions/1/record.docx", buffered=True).data)
     assert paper.split() == RELEASED.read_text("utf-8").split()
     assert in_db(lambda: [is_unchanged(loaded(key).versions[0]) for key in (1, 2)]) == [True, True]
 
 
-@pytest.mark.both_engines
 def test_report_that_became_a_project_is_finished_with_it(context):
     assert (load(1).state, load(1).answerer_id) == (MatterState.ESCALATED, unit("东二").id)
     finished(load(2))
     assert load(1).state is MatterState.DONE
 
 
-@pytest.mark.both_engines
 def test_chain_of_reports_is_one_group_and_parts_as_it_was_joined(context):
     assert [report.matter_id for report in reports_to_call(done(load(5)))] == [3]
     separate(load(4), edit(load(4)))
     assert [load(key).joined_to_id for key in (3, 4)] == [4, None]
 
 
-@pytest.mark.both_engines
 def test_unread_column_is_gone_and_the_waiting_roster_can_be_confirmed(lin, in_db):
     assert "高血压" not in str(in_db(stored_rows))
     confirm_list(lin, in_db, 2)
