@@ -10,5 +10,6 @@ for python; do
   "$python" --version
   "$python" -m venv --clear "$environment"
   "$environment/bin/python" -m pip install --quiet --require-hashes --only-binary :all: -r requirements-dev.txt
+  sed "s|$PWD/.venv/|$environment/|g" .venv/bin/xiqiao | install /dev/stdin "$environment/bin/xiqiao"
   "$environment/bin/python" -m tests.run
 done
