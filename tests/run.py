@@ -7,7 +7,7 @@ import sys
 from tests.support.machine import worker_count
 
 #: Each begins with another part of the tests (see `pytest_collection_modifyitems`), and helps the others in the end.
-PROCESSES = str(worker_count())
+PROCESSES = str(worker_count(spare=0 if "not long" in sys.argv else 1))
 ARGUMENTS = ("-n", PROCESSES, "--dist", "worksteal", "--durations", "10")
 
 

@@ -192,13 +192,15 @@ def keys(app, settings, monkeypatch):
         db.engine.dispose()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
-def test_each_event_ends_exactly_its_keys(keys, settings):
+@pytest.mark.parametrize("part", [slice(1), slice(1, None)], ids=["first", "others"])
+def test_each_event_ends_exactly_its_keys(keys, settings, part):
     assert set(PURPOSES.values()) - {None} <= keys.probes.keys()
     wrong_keys = {}
     with closing(sqlite3.connect(settings.sqlite_path)) as database, closing(sqlite3.connect(":memory:")) as before:
         database.backup(before)
-        for event, (happen, names) in EVENTS.items():
+        for event, (happen, names) in [*EVENTS.items()][part]:
             happen(keys)
             if difference := keys.ended() ^ set(names.split()):
                 wrong_keys[event] = difference

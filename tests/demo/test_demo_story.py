@@ -47,6 +47,7 @@ JOB = "/demonstration/job"
 DAYS = (date(2027, 1, 1), date(2027, 2, 10), date(2027, 7, 1), date(2028, 10, 3))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("day", DAYS, ids=str)
 def test_demo_story_is_consistent_on_each_sample_date(day, monkeypatch):
     stop_clock(monkeypatch, at_hour(day, 10))

@@ -5,6 +5,7 @@ import io
 import re
 import zipfile
 
+import pytest
 from openpyxl import load_workbook
 from sqlalchemy import select
 
@@ -130,6 +131,7 @@ def leaks(visitor, pages, logins):
     return found
 
 
+@pytest.mark.long
 def test_no_matter_text_leaks_to_other_readers_after_any_action(visitor, in_db):
     keys, village, receipt = in_db(tell)
     pages = dict.fromkeys(urls(press_everything(visitor, in_db, keys, receipt), village))

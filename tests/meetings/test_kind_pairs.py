@@ -3,6 +3,7 @@
 from dataclasses import replace
 from itertools import combinations
 
+import pytest
 from sqlalchemy import select
 
 from tests.calendar.helpers import drawn_up
@@ -95,6 +96,7 @@ def test_each_pair_of_kinds_has_its_audience_roll_and_readers(context):
         db.session.rollback()
 
 
+@pytest.mark.long
 def test_final_record_that_is_corrected_to_a_pair_with_another_circle_gets_its_roll_and_readers(context):
     corrections = [
         (kind.key, keys, cell)

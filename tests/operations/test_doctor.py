@@ -178,6 +178,7 @@ ILLS = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("ill", ILLS)
 def test_doctor_detects_each_kind_of_problem(run, well, settings, ill):
     is_found(run, well, settings, ill)

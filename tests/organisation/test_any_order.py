@@ -57,6 +57,7 @@ def outcome():
     }
 
 
+@pytest.mark.long
 def test_setup_steps_give_the_same_result_in_any_order(app, visitor, in_db):
     empty = engines.keep(app.config["SETTINGS"])
 

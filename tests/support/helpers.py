@@ -8,12 +8,23 @@ from pathlib import Path
 #: Modules that the program loads when it starts: `conftest.py` imports this file after the program and before any test.
 READ_AT_START = frozenset(sys.modules)
 
-LONG = ("tests/journeys/", "tests/readers/", "tests/soak/", "tests/launch/test_launch.py", "tests/operations/releases/")
+LONG = (
+    "tests/journeys/",
+    "tests/readers/",
+    "tests/soak/",
+    "tests/launch/test_launch.py",
+    "tests/operations/releases/",
+    "tests/operations/backups/test_upgrade",
+    "tests/operations/backups/test_restored_",
+    "tests/town_year/test_backlog.py",
+    "tests/town_year/test_january.py",
+    "tests/town_year/test_village.py",
+)
 #: Names whose use shows that the tests of a file start other processes.
 STARTS_PROCESSES = re.compile(r"\b(subprocess|forked|killed_while|office_suite|programs_started)\b")
 #: Thresholds of the garbage collector. With Python's defaults, collecting takes a twentieth of a run. The last two
 #: stay low, because only a full collection frees the application of a finished test.
-SELDOM = (100_000, 1, 1)
+SELDOM = (100_000, 2, 2)
 
 
 def cases(table: str) -> list[list[str]]:

@@ -25,11 +25,11 @@ OWN_CGROUPS = Path("/proc/self/cgroup")
 NOBODY = 65534
 
 
-def worker_count() -> int:
-    """Return WORKERS, or one more than the processors if memory allows: browser tests wait a third of their time."""
+def worker_count(spare: int = 1) -> int:
+    """Return WORKERS, or `spare` more than the processors if memory allows: browsers wait a third of their time."""
     if wanted := os.environ.get("WORKERS"):
         return int(wanted)
-    return max(1, min(processors() + 1, usable_memory() // WORKER_MEMORY, MOST_WORKERS))
+    return max(1, min(processors() + spare, usable_memory() // WORKER_MEMORY, MOST_WORKERS))
 
 
 def processors() -> int:

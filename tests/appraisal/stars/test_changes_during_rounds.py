@@ -81,6 +81,7 @@ def follow_advice():
     return bool(blockers)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("steps", "events", "outcome"), crossed())
 def test_round_reaches_its_decision_with_the_stars_that_are_held(context, steps, events, outcome):
     round_after(*steps.split(","))

@@ -226,6 +226,7 @@ REFUSED = [
 
 
 @on_the_public_server
+@pytest.mark.sweep
 @pytest.mark.parametrize("case", ALLOWED + WITHOUT_RIGHT + REFUSED)
 def test_who_may_answer_for_others(scene, case):
     case(scene)

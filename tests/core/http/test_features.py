@@ -47,6 +47,7 @@ def pages_of_records():
     ]
 
 
+@pytest.mark.long
 def test_disabled_features_leave_no_links_or_fields_on_any_page():
     with engines.served(engines.migrated()) as app:
         with app.app_context():

@@ -3,6 +3,8 @@
 import random
 import sys
 
+import pytest
+
 from tests.support.forked import forked
 from tests.support.machine import PATIENCE
 from xiqiao.core.text.dictionaries import strokes_of, syllables_of
@@ -25,6 +27,7 @@ def compare_with_libraries():
     assert not [text for text in mixed if lazy_pinyin(text, Style.FIRST_LETTER) != syllables_of(text, initials=True)]
 
 
+@pytest.mark.long
 def test_tables_agree_with_pypinyin_and_strokes(tmp_path):
     comparison = forked(compare_with_libraries, tmp_path / "output")  # the libraries' memory goes with the fork
     comparison.join(PATIENCE)

@@ -3,6 +3,7 @@
 import re
 from dataclasses import replace
 
+import pytest
 from lxml import html
 
 from xiqiao.config import OPTIONAL
@@ -81,6 +82,7 @@ def test_answer_names_the_themes_of_the_campaign_since_none_bears_its_name(visit
     assert "做红色达人、听红色党课、游红色西樵、传红色经典、建红色阵地" in text
 
 
+@pytest.mark.long
 def test_each_row_is_found_by_the_question_that_it_shows(visitor):
     clerk = visitor("feng")
     rows = manuals()[QUESTIONS].passages[1:]

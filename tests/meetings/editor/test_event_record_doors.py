@@ -98,6 +98,7 @@ def head_count(app):
 LINKED, OFFERED, OFFERED_BY_EVENT, NEITHER = "linked", "offered", "offered by the event", "neither"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("door", "is_open", "outcome", "count"),
     [
