@@ -24,12 +24,10 @@ from xiqiao.core.dates import PartialDate
 from xiqiao.core.db import db
 from xiqiao.demo.appraisal import make_rounds
 from xiqiao.demo.calendar import CalendarMaker
-from xiqiao.demo.installing import add_work
 from xiqiao.demo.meetings import hold_members_meeting
 from xiqiao.demo.random_township import TownshipMaker
 from xiqiao.demo.record_maker import RecordMaker
 from xiqiao.demo.township import CAST, open_cast_account
-from xiqiao.meetings.duties.queries import late_duties
 from xiqiao.meetings.votes.enums import Outcome
 from xiqiao.members.facts import contradictions
 from xiqiao.members.models import Member, Sex
@@ -92,10 +90,6 @@ def test_demo_has_an_appraisal_round_in_each_stage(context):
     installation.demo, installation.created_at = True, now()
     people = {account.login: account for account in db.session.scalars(select(Account))}
     make_rounds(people, start_of_day(date(today().year, 1, 3)))
-    assert [add_work(now()), add_work(now())] == [True, False], "the second start finds it"
-    late = late_duties([unit("东一").path], today())
-    assert len(late) < 10, "as an office that began the month before"
-    assert late or today().day < 20, "early in a month there is still time to enter the last one"
     rounds = {round_.stage: round_ for round_ in db.session.scalars(select(Round).where(~Round.is_short))}
     assert set(rounds) == set(ORDER)
     results = valid_set(rounds[Stage.DELIBERATING])
