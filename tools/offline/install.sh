@@ -30,12 +30,7 @@ if [ "$here" != "$target" ]; then
     done
     sh "$target.part/unpack.sh"
 fi
-# A public service that was copied by hand may not stop and start with the intranet yet.
-services=xiqiao
-if systemctl is-active --quiet xiqiao-public 2>/dev/null; then
-    services="xiqiao xiqiao-public"
-fi
-systemctl stop $services 2>/dev/null || true
+systemctl stop xiqiao 2>/dev/null || true
 if [ "$here" != "$target" ]; then
     [ ! -e "$target" ] || mv "$target" "$former"
     mv "$target.part" "$target"
@@ -47,7 +42,6 @@ status=0
 sh "$target/xiqiao.sh" install --upgrade || status=$?
 # After status 3 a service does not respond, but the data are upgraded: the former program no longer fits them.
 if [ $status = 0 ] || [ $status = 3 ]; then
-    [ "$services" = xiqiao ] || systemctl start xiqiao-public 2>/dev/null || true
     [ ! -e "$former" ] || echo "原来的程序保留在 The former program is kept in: $former"
     exit $status
 fi
@@ -60,5 +54,5 @@ elif [ -e "$former" ]; then
     echo "数据已经升级，所以留用新程序。The data is migrated, so the new program stays." >&2
     echo "原来的程序保留在 The former program is kept in: $former" >&2
 fi
-systemctl start $services 2>/dev/null || true
+systemctl start xiqiao 2>/dev/null || true
 refuse "没有装完。处理好上面的问题以后，请再执行一次。" "Not finished. Repair the error above, then run this again."
