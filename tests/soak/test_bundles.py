@@ -22,7 +22,8 @@ from werkzeug.middleware.http_proxy import ProxyMiddleware
 
 from tests.appraisal.papers import FULL, fields
 from tests.appraisal.rounds.helpers import scoring
-from tests.calendar.planning.helpers import NEW, SOON
+from tests.calendar.helpers import week_without_holiday
+from tests.calendar.planning.helpers import NEW
 from tests.files.words import word
 from tests.imports.books import HE, HEAD, book
 from tests.meetings.ready import ready
@@ -178,7 +179,7 @@ def import_a_member(office):
 
 def plan_an_event(planner, values):
     path = planner.fill_in(
-        NEW.format(values.pop("unit")), title="春季党课", day=SOON, starts="14:30", **values
+        NEW.format(values.pop("unit")), title="春季党课", day=week_without_holiday(12), starts="14:30", **values
     ).location
     planner.fill_in(path, f"{path}/publication")
     return path
@@ -191,6 +192,7 @@ def score_a_station(judge):
 
 
 @pytest.mark.own_app
+@pytest.mark.usefixtures("file_clock")  # the bundle has the machine's time, in which our sessions would have expired
 def test_bundle_can_be_started_used_backed_up_and_restored(machine, app, settings, visitor, in_db):
     port, data = free_port(), machine.folder.with_name("xiqiao-instance")
     with started(machine, port) as output:
