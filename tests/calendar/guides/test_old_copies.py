@@ -28,7 +28,7 @@ def test_upgrade_removes_only_unedited_copies_from_party_days_that_are_not_held(
         "alone": (MAY, guide, COPY, ("", False)),
         "amid own words": (MAY, guide, f"带水\n{COPY}\n带伞", ("带水\n带伞", False)),
         "deleted": (MAY, guide, "", ("", False)),
-        "of a withdrawn guide": (JUNE, withdrawn, COPY, ("", False)),
+        "of a withdrawn guide": (JUNE, withdrawn, COPY, (COPY, False)),
         "edited": (MAY, guide, EDITED, (EDITED, True)),
         "held": (MAY, guide, COPY, (COPY, True)),
         "lecture": (MAY, guide, COPY, (COPY, True)),
