@@ -10,6 +10,7 @@ from tests.calendar.helpers import (
     THURSDAYS,
     at,
     card_path,
+    close,
     edit,
     events_of,
     hush,
@@ -31,7 +32,7 @@ from xiqiao.calendar.bulk.actions import begin_act
 from xiqiao.calendar.bulk.models import ActKind
 from xiqiao.calendar.chains.lines import read_chain
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
-from xiqiao.calendar.events.halls import own_halls
+from xiqiao.calendar.events.halls import hall_of, own_halls, renew_halls
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.guides.actions import guide_of
 from xiqiao.calendar.guides.year_topics import own_topics
@@ -140,21 +141,25 @@ def test_clash_with_a_day_of_a_series_warns_on_both_pages_after_an_edit_and_in_b
     assert "地点没有改，请核对：樵东村站" in lin.open(f"/calendar/acts/{act.id}")
 
 
-def test_merger_changes_the_hall_of_coming_days_only(halls):
-    series, _ = halls
-    end(unit("樵东村"), unit("樵西村"))
+def test_merged_villages_keep_their_halls_until_one_closes(halls):
+    series, hall = halls
+    end(unit("樵东村"), unit("樵西村"), on=ago(1))
     events = events_of(series, "东一")
+    assert set(own_halls(events).values()) == {"樵东村站"}
+    assert [hall_of(unit(name)).name for name in ("东一", "西一")] == ["樵东村站", "樵西村站"]
+    close(hall, ago(1))
+    renew_halls()
     names = own_halls(events)
     assert {(event.ends_at < now(), names[event.id]) for event in events} == {(True, "樵东村站"), (False, "樵西村站")}
 
 
 @pytest.mark.both_engines
-def test_past_day_keeps_its_hall_after_a_merger_and_an_edit_and_coming_ones_regain_it_by_the_undo(halls, visitor):
+def test_past_day_keeps_its_hall_after_a_merger_and_an_edit_and_the_undo(halls, visitor):
     series, hall = halls
     past, *_, coming = (event.id for event in events_of(series, "东一"))
     hall_id, village, lin = hall.id, f"/units/{unit('樵东村').id}", visitor("lin")
     lin.fill_in(f"{village}/end", successor_id=unit("樵西村").id, on=today(), basis="批复")
-    assert "樵西村站" in lin.open(f"/calendar/events/{coming}")
+    assert "樵东村站" in lin.open(f"/calendar/events/{coming}")
     lin.fill_in(f"/calendar/events/{past}/edit", content="补记内容")
     assert (loaded(past).content, loaded(past).hall_id) == ("补记内容", hall_id)
     lin.fill_in(village, f"{village}/end/withdrawal")

@@ -1,4 +1,4 @@
-"""Venues of events: a unit's hall, and the place that a typed or imported name means."""
+"""Venues of events: the place that a typed or imported name means."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -7,26 +7,16 @@ from sqlalchemy import func, literal
 
 from xiqiao.core.db import db
 from xiqiao.core.text.lists import grouped_rows
-from xiqiao.organisation.models import FIRST_LEVEL, VILLAGES, Unit, UnitKind
+from xiqiao.organisation.models import FIRST_LEVEL, Unit, UnitKind
 from xiqiao.organisation.queries import village_of
 from xiqiao.resources.models import Place, PlaceKind
-from xiqiao.resources.queries import places, venues
+from xiqiao.resources.queries import venues
 
 #: Kinds of places that the whole town visits.
 _SIGHTS = (PlaceKind.RED_SITE, PlaceKind.THEME_PARK, PlaceKind.PARTY_SCHOOL)
 #: Words that may follow the name of a place. The alternatives: any remark after a space, comma or bracket; a numbered
 #: floor or room (二楼); a kind of room (会议室); a hall.
 ROOM = re.compile(r"[\s，,、（(].*|第?[\d一二三四五六七八九十]+[楼层号室].*|(会议|活动|阅览)室.*|报告厅|大厅|讲堂")
-
-
-def hall_of(unit: Unit) -> Place | None:
-    """Return the unit's own 党群服务站 or 党群服务中心; else that of its village, if that has exactly one."""
-    halls = (PlaceKind.SERVICE_CENTRE, PlaceKind.SERVICE_STATION)
-    if own_hall := db.session.scalar(places().where(Place.unit_id == unit.id, Place.kind.in_(halls)).limit(1)):
-        return own_hall
-    village = village_of(unit)
-    shared = db.session.scalars(places().where(Place.unit_id == village.id, Place.kind.in_(halls))).unique().all()
-    return shared[0] if village.kind in VILLAGES and len(shared) == 1 else None
 
 
 def place_meant(namesakes: Sequence[Place], unit: Unit | None) -> Place | None:

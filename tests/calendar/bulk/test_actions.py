@@ -31,13 +31,13 @@ from xiqiao.calendar.days.holidays import KEEP_UP
 from xiqiao.calendar.days.texts import event_time_text, short_day
 from xiqiao.calendar.days.working_days import Shift
 from xiqiao.calendar.events.actions import discard_draft
+from xiqiao.calendar.events.halls import hall_of
 from xiqiao.calendar.models import Event, EventState, Reply
 from xiqiao.calendar.queries import changes_of
 from xiqiao.calendar.replies.actions import summary_of
 from xiqiao.calendar.replies.participants import expected_people
 from xiqiao.calendar.replies.seats import assign_seats
 from xiqiao.calendar.replies.sign_ups import sign_ups_of
-from xiqiao.calendar.venues import hall_of
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import ONE_DAY, later
 from xiqiao.core.db import db

@@ -13,8 +13,8 @@ from tests.support.cast import one, unit
 from tests.support.visitor import links_on
 from xiqiao.calendar.bulk.models import Act
 from xiqiao.calendar.days.texts import short_day
+from xiqiao.calendar.events.halls import hall_of
 from xiqiao.calendar.feeds.models import FeedKind
-from xiqiao.calendar.venues import hall_of
 from xiqiao.core.clock import today
 from xiqiao.core.dates import ONE_DAY, later
 

@@ -52,12 +52,8 @@ def announced_places(series):
         ({"东一": "一站", "东二": "二站"}, "东二 东一", {"东一": ["一站"]}, {"东二": ["一站 → 二站"]}),
         ({"东一": "服务站", "东二": "服务站"}, "东二 东一", {"东一": ["服务站"]}, {"东二": ["服务站"]}),
         ({"樵东村": "东站"}, "东二 东一", {}, {}),
-        (
-            {"樵东村": "东站", "樵西村": "西站"},
-            "樵西村 樵东村",
-            {"西一": ["西站 → 东站"]},
-            {"西一": ["东站 → 西站"]},
-        ),
+        ({"樵东村": "东站", "樵西村": "西站"}, "樵西村 樵东村", {}, {}),
+        ({"樵西村": "西站", "樵东村": "东站"}, "樵西村 樵东村", {}, {}),
         (
             {"樵园社区": "园站", "樵东村": "东站"},
             "樵西村 樵园社区",
@@ -84,7 +80,7 @@ def test_place_that_the_absorbed_branch_had_entered_counts_as_its_former_place(p
 
 
 def test_events_beyond_the_days_of_a_card_change_only_in_feeds(party_days):
-    series = party_days(樵东村="东站", 樵西村="西站")
+    series = party_days(樵东村="东站")
     end(unit("樵西村"), unit("樵东村"))
     last = events_of(series, "西一")[-1]
     assert (told_of(last), as_card_event(last).sequence) == ([], 1)
@@ -92,7 +88,7 @@ def test_events_beyond_the_days_of_a_card_change_only_in_feeds(party_days):
 
 @pytest.mark.both_engines
 def test_office_and_cards_are_told_of_a_merger_and_of_its_undo(party_days, visitor):
-    series = party_days(樵东村="东站", 樵西村="西站")
+    series = party_days(樵东村="东站")
     on_card = sum(event.day <= soon(90) for event in events_of(series, "西一"))
     card, path, successor_id = card_path("区文杰"), f"/units/{unit('樵西村').id}/end", unit("樵东村").id
     # The undo is announced, which marks its events as changed.
@@ -106,10 +102,10 @@ def test_office_and_cards_are_told_of_a_merger_and_of_its_undo(party_days, visit
     def undo(page):
         assert "次活动的地点跟着变了" in page
         assert "每月主题党日（东站）" in page
-        assert visitor().open(card).words.count("东站 地点已改") == on_card
+        assert visitor().open(card).words.count("东站") == on_card
         page = office.open(office.submit(page, f"{path}/withdrawal", status=303).location)
-        assert "每月主题党日（西站）" in page
-        assert visitor().open(card).words.count("西站 地点已改") == on_card
+        assert "每月主题党日（地点待定）" in page
+        assert visitor().open(card).words.count("地点待定 地点已改") == on_card
 
     assert_undo_restores(
         "organisation.mergers.end_unit_with_undo",
