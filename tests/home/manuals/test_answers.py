@@ -105,7 +105,7 @@ def test_answer_is_not_followed_by_nothing_found(visitor):
 
 def test_names_dates_and_other_subjects_get_no_answer(visitor):
     clerk = visitor("feng")
-    for words in ("", "怎么", "？", "何炳坤", "13月党课", "鱼塘拍卖", "张三丰转正", "怎么做红烧肉", "asdfgh"):
+    for words in ("", "怎么", "？", "何炳坤", "13月党课", "鱼塘拍卖", "张三丰转正", "怎么做红烧鲤鱼", "asdfgh"):
         assert answers(clerk, words) == {}, words
 
 
