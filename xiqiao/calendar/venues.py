@@ -48,7 +48,7 @@ def _is_named_after(place: Place, unit: Unit) -> bool:
 def place_called(text: str, unit: Unit | None = None, chosen: Place | None = None) -> tuple[Place | None, str]:
     """Return `place_among` all venues."""
     is_prefix = func.substr(literal(text), 1, func.length(Place.name)) == Place.name
-    return place_among(db.session.scalars(venues().where(is_prefix)).unique() if text else (), text, unit, chosen)
+    return place_among(db.session.scalars(venues().where(is_prefix)) if text else (), text, unit, chosen)
 
 
 def place_among(known: Iterable[Place], text: str, unit: Unit | None, chosen: Place | None) -> tuple[Place | None, str]:

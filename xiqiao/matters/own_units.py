@@ -12,14 +12,14 @@ from xiqiao.meetings.policy import units_to_record_for
 from xiqiao.members.facts import GUEST_STAYS
 from xiqiao.members.models import Fact, Member, Standing
 from xiqiao.members.register.dated_conditions import is_in_force_on
-from xiqiao.organisation.models import Unit, UnitKind
+from xiqiao.organisation.models import VILLAGES, Unit, UnitKind
 from xiqiao.organisation.queries import all_units, town
 
 #: Tracks that pages offer staff to begin; 民生微实事 is not offered. Everybody can report a 微实事.
 STAFF_TRACKS = (Track.VILLAGE, Track.COOPERATIVE, Track.PROJECT)
 #: Kinds of units that may use a track. The other tracks are for any unit.
 DECIDING_KINDS = {
-    Track.VILLAGE: (UnitKind.VILLAGE, UnitKind.COMMUNITY),
+    Track.VILLAGE: VILLAGES,
     Track.COOPERATIVE: (UnitKind.COOPERATIVE_BRANCH,),
 }
 WRONG_KIND_ADVICE = "经济社的支部录成了小区党支部的，请党建办在它的页面点“变更”，改“类别”。"

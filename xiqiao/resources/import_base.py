@@ -54,7 +54,7 @@ class ResourcesImporter(ModelImporter):
         raise NotImplementedError
 
     def current_records(self, day: date, by: Person) -> Iterable[Any]:
-        return db.session.scalars(self.instances().where(is_not_closed(self.model, day))).unique()
+        return db.session.scalars(self.instances().where(is_not_closed(self.model, day)))
 
     def enter(self, plan: dict[str, Any], confirmed: Confirmed) -> Any:
         return add_resource(self.model(**self.attribute_values(plan["new"])), by=confirmed.by)

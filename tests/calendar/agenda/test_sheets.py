@@ -9,7 +9,7 @@ from tests.calendar.helpers import at
 from xiqiao.calendar.agenda.lines import AgendaLine, week_of, year_plan
 from xiqiao.calendar.agenda.month_layout import Bar, month_sheet, month_size
 from xiqiao.calendar.agenda.year_layout import plan_rows
-from xiqiao.calendar.announcements.texts import month_text
+from xiqiao.calendar.announcements.texts import month_entries, month_text
 from xiqiao.calendar.days.texts import short_day
 from xiqiao.calendar.events.plan import set_times
 from xiqiao.calendar.models import Event, Layer, Theme
@@ -204,7 +204,7 @@ def test_full_year_plan_merges_infrequent_village_events_into_one_row():
 def test_monthly_schedule_text_names_each_day_once_and_lists_undated_events_last():
     open_day = replace(series(jan(1), title="植树"), has_open_day=True)
     agenda = [open_day, replace(single("义诊", jan(4), place=""), cancelled_count=1), series(jan(4))]
-    assert month_text(2027, 1, agenda, "全镇").split("\n") == [
+    assert month_text(2027, 1, month_entries(agenda, {}), "全镇").split("\n") == [
         "【2027年1月活动安排】全镇",
         short_day(jan(4)),
         "　14:30–16:00　义诊（已取消）　东一",

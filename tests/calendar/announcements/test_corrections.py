@@ -12,7 +12,7 @@ from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.calendar.announcements.pictures import notice_picture
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.chains.times import other_time_line
-from xiqiao.calendar.events.announced_changes import last_correction
+from xiqiao.calendar.events.announced_changes import recent_corrections
 from xiqiao.calendar.queries import changes_of
 from xiqiao.calendar.settings import CHANGE_SHOWN_ON_CARD
 from xiqiao.core.clock import now
@@ -45,7 +45,7 @@ def test_restored_event_is_marked_as_restored_on_the_card_and_in_its_notice(card
     assert re.match("【活动恢复】十二月主题党日\n变更：.*台风", event_text(event))
     assert notice_picture(event, "")["title"] == "【活动恢复】十二月主题党日"
     assert not other_time_line(event_text(event), soon(7), (870, 960)), "its 接龙 is not taken for an old one"
-    assert last_correction(event, now() + CHANGE_SHOWN_ON_CARD) is None
+    assert recent_corrections(event, now() + CHANGE_SHOWN_ON_CARD) == []
 
 
 def test_card_hides_the_reason_for_restoring_an_invitation_only_event(card, visitor):

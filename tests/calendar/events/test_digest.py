@@ -16,7 +16,7 @@ from tests.support.helpers import cases
 from xiqiao.calendar.days.texts import event_time_text, short_day
 from xiqiao.calendar.events import digest
 from xiqiao.calendar.events.actions import withdraw_event
-from xiqiao.calendar.events.announced_changes import last_correction
+from xiqiao.calendar.events.announced_changes import recent_corrections
 from xiqiao.calendar.events.digest import AT_ONCE, DIGEST, digest_text, ensure_digest
 from xiqiao.calendar.models import Audience, NoticeKind
 from xiqiao.calendar.settings import CHANNEL_RULES, DIGEST_HOUR
@@ -285,14 +285,14 @@ def test_digest_names_only_the_present_place_after_several_changes(group):
     db.session.expunge_all()  # as in the worker
     text = digest.digest_text(soon(1), now())
     assert re.findall("樵山文化中心|陈伯家|李婶家|村史馆", text) == ["村史馆"]
-    assert "地点已改为村史馆" in last_correction(loaded(key), now()).sentence
+    assert "地点已改为村史馆" in recent_corrections(loaded(key), now())[0].sentence
 
 
 def test_digest_does_not_name_a_former_listed_place(group):
     former, present = db.session.scalars(select(Place).order_by(Place.id).limit(2))
     event = published("西樵镇", place=former)
     edit(event, place=present)
-    assert former.name in last_correction(event, now()).sentence
+    assert former.name in recent_corrections(event, now())[0].sentence
     assert re.findall(f"{former.name}|{present.name}", digest_text(soon(1), now())) == [present.name]
 
 

@@ -18,6 +18,7 @@ from tests.support.cast import account, member, one, unit
 from tests.support.days import ago, soon
 from xiqiao.calendar.announcements.pictures import notice_picture
 from xiqiao.calendar.announcements.texts import notice_facts
+from xiqiao.calendar.events.announced_changes import recent_corrections
 from xiqiao.calendar.events.queries import branches_below
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import Event
@@ -120,9 +121,9 @@ def test_new_village_event_asks_for_replies_by_default(visitor):
 def test_a_party_day_keeps_its_theme_when_it_moves_into_another_month(repeat):
     first = today().replace(day=1)
     (event,) = events_of(repeat(since=first, until=first.replace(day=20), on=eve(first)))
-    theme = notice_facts(event)[0]
+    theme = notice_facts(event, recent_corrections(event, now()))[0]
     put_off(event, eve(first))
-    assert (theme[0], notice_facts(event)[0]) == (f"{first.month}月主题", theme)
+    assert (theme[0], notice_facts(event, recent_corrections(event, now()))[0]) == (f"{first.month}月主题", theme)
 
 
 def test_changing_the_event_kind_updates_a_default_title_but_not_a_custom_one(visitor):

@@ -12,6 +12,7 @@ from tests.support.days import ago, soon, stop_clock
 from xiqiao.calendar.announcements.texts import is_chain, notice_facts
 from xiqiao.calendar.bulk.actions import begin_act, undo_act
 from xiqiao.calendar.bulk.models import ActKind
+from xiqiao.calendar.events.announced_changes import recent_corrections
 from xiqiao.calendar.models import Audience, Event
 from xiqiao.calendar.replies.sign_ups import count_taken
 from xiqiao.core.clock import now
@@ -30,7 +31,7 @@ def trip(context):
 
 
 def demands(event):
-    return dict(notice_facts(event))["有关要求"]
+    return dict(notice_facts(event, recent_corrections(event, now())))["有关要求"]
 
 
 @pytest.mark.parametrize("days", [7, 4])

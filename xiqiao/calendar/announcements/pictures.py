@@ -33,16 +33,17 @@ def notice_picture(event: Event, url: str, *, with_chain: bool | None = None) ->
     A picture is forwarded and cannot be edited, so it has neither a former place nor the reason for a change.
     `with_chain` is that of `event_text`.
     """
-    facts = dict(notice_facts(event))
+    corrections = recent_corrections(event, now())
+    facts = dict(notice_facts(event, corrections))
     del facts["时间"]
     facts.pop("原因", None)
     if "变更" in facts:
-        facts["变更"] = f"{public_news_text(event, recent_corrections(event, now()))}，以本通知为准。"
+        facts["变更"] = f"{public_news_text(event, corrections)}，以本通知为准。"
     has_chain = is_chain(event, url) if with_chain is None else with_chain
     requests = [facts.pop("有关要求", ""), f"接龙：{CHAIN_PROMPT}" if has_chain else ""]
     contact = facts.pop("联系人", "")
     is_open = event.has_open_day
-    heading = notice_heading(event)
+    heading = notice_heading(event, corrections)
     mark = TITLE_MARKS.get(event.state, f"【{heading}】" if "变更" in facts else "")
     return {
         "owner": holders_text(event),

@@ -23,7 +23,7 @@ from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import require_user
 from xiqiao.core.clock import now, today
 from xiqiao.core.dates import parse_day
-from xiqiao.core.db import db
+from xiqiao.core.db import db, has_row
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.filters import id_argument
 from xiqiao.core.http.ids import id_of
@@ -153,7 +153,7 @@ def allowed_events(events: Select[Event], kind: ActKind) -> Select[Event]:
     """
     allowed = events.where(Event.state.in_(ALLOWED_STATES[kind]))
     not_begun = allowed.where(Event.starts_at > now())
-    return not_begun if kind in NOT_BEGUN_ONLY and db.session.scalar(select(not_begun.exists())) else allowed
+    return not_begun if kind in NOT_BEGUN_ONLY and has_row(not_begun) else allowed
 
 
 def act_fingerprint(events: Select[Event], kind: ActKind) -> str:
@@ -179,4 +179,4 @@ def first_day_of(events: Select[Event]) -> date | None:
 
 
 def events_to_print(events: Select[Event]) -> Sequence[Event]:
-    return db.session.scalars(events.options(*WHOLE_EVENTS)).unique().all()
+    return db.session.scalars(events.options(*WHOLE_EVENTS)).all()

@@ -9,6 +9,7 @@ from flask import request, url_for
 
 from xiqiao.calendar.days.holidays import known_days
 from xiqiao.calendar.days.recurrence import last_day_of
+from xiqiao.calendar.events.queries import units_by_ids
 from xiqiao.calendar.models import Audience, Event, Part
 from xiqiao.calendar.planning.free_days import DayChoice, DaySearch, days_to_choose
 from xiqiao.calendar.settings import FREE_DAY_SEARCH_LENGTH, USUAL_MINUTES
@@ -16,11 +17,9 @@ from xiqiao.calendar.viewers import viewer_of
 from xiqiao.core.authority import may, require_user
 from xiqiao.core.clock import today
 from xiqiao.core.dates import ONE_DAY, later
-from xiqiao.core.db import db
 from xiqiao.core.http.ids import id_of
 from xiqiao.core.times.times_of_day import MINUTES_PER_DAY
 from xiqiao.organisation.models import Unit
-from xiqiao.organisation.queries import all_units
 from xiqiao.rulebook.definitions import YEARS
 
 #: Name of the buttons that show another month. They re-render the form without saving it.
@@ -120,8 +119,7 @@ def _audience_of(form: Any, unit: Unit | None, event: Event | None) -> list[Unit
         unit_ids = [form.unit_id.data]
     if not unit_ids and unit:
         unit_ids = [unit.id]
-    units = db.session.scalars(all_units().where(Unit.id.in_(unit_ids or ())))
-    return [unit for unit in units if may("plan_event_at", unit)]
+    return [unit for unit in units_by_ids(unit_ids) if may("plan_event_at", unit)]
 
 
 def _first_of_month(text: str) -> date | None:

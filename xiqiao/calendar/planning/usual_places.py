@@ -42,7 +42,7 @@ def later_days_to_place(event: Event, at: datetime) -> list[Event]:
 def copy_place(source: Event, days: Iterable[Event], *, by: Person, at: datetime) -> None:
     """Give these events the place of `source`. Raises RuleBroken, with the day, if one cannot take it."""
     events = select(Event).where(Event.id.in_([day.id for day in days])).options(*WHOLE_EVENTS)
-    for event in db.session.scalars(events.order_by(Event.starts_at)).unique().all():
+    for event in db.session.scalars(events.order_by(Event.starts_at)).all():
         plan = replace(plan_of(event), place=source.place, place_words=source.place_words)
         try:
             edit_event(event, plan, reason="", version=event.version, by=by, at=at)

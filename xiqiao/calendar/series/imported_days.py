@@ -39,7 +39,7 @@ def replace_imported_days(series: Series, dates: Sequence[Occurrence], *, by: Pe
         Event.ends_at > at,
         ~is_in_use(),
     )
-    for twin in db.session.scalars(imported.options(*WHOLE_EVENTS).order_by(Event.id)).unique().all():
+    for twin in db.session.scalars(imported.options(*WHOLE_EVENTS).order_by(Event.id)).all():
         nominal = next((row.nominal for row in dates if _is_same_day(twin, row)), None)
         if nominal and _can_replace(series, twin) and _hand_over(twin, series, nominal, by=by, at=at):
             audit_log("event.discarded", by=by, about=twin)

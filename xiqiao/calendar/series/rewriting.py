@@ -123,7 +123,7 @@ class Rewriting:
         events = select(Event).where(
             Event.series_id == self.old_series.id, Event.nominal >= self.since, Event.unit_id.in_(unit_ids)
         )
-        loaded = db.session.scalars(events.options(*WHOLE_EVENTS).order_by(Event.nominal)).unique()
+        loaded = db.session.scalars(events.options(*WHOLE_EVENTS).order_by(Event.nominal))
         return grouped_rows((event.unit_id, event) for event in loaded)
 
     def _kept_dates(self, series: Series, events: Sequence[Event], *, is_served: bool) -> list[Occurrence]:

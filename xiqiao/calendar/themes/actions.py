@@ -6,48 +6,21 @@ from sqlalchemy import select
 
 from xiqiao.audit.changes import apply_changes
 from xiqiao.audit.record import audit_log
-from xiqiao.calendar.models import Kind, Palette, Theme, Whose
+from xiqiao.calendar.models import Kind, Theme
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
 
 
-def save_theme(
-    theme: Theme,
-    *,
-    name: str,
-    sign: str,
-    palette: Palette,
-    position: int,
-    since_year: int,
-    until_year: int | None,
-    needs_teaching: bool,
-    explanation: str,
-    version: int | None,
-    by: Person,
-) -> None:
-    """Store a new or changed theme."""
-    if until_year is not None and until_year < since_year:
+def save_theme(theme: Theme, values: dict[str, Any], *, version: int | None, by: Person) -> None:
+    """Store a new or changed theme. `values` maps column names to their new values."""
+    if values["until_year"] is not None and values["until_year"] < values["since_year"]:
         raise RuleBroken("结束的年份早于开始的年份。", "until_year")
-    values = {
-        "name": name,
-        "sign": sign,
-        "palette": palette,
-        "position": position,
-        "since_year": since_year,
-        "until_year": until_year,
-        "needs_teaching": needs_teaching,
-        "explanation": explanation,
-    }
     if changes := _store(theme, values, version):
         audit_log("theme.saved", by=by, about=theme.reference, changes=changes)
 
 
-def save_kind(
-    kind: Kind, *, name: str, whose: Whose, position: int, is_active: bool, version: int | None, by: Person
-) -> None:
-    """Store a new or changed kind."""
-    values = {"name": name, "whose": whose, "position": position, "is_active": is_active}
+def save_kind(kind: Kind, values: dict[str, Any], *, version: int | None, by: Person) -> None:
     if changes := _store(kind, values, version):
         audit_log("event_kind.saved", by=by, about=kind.reference, changes=changes)
 

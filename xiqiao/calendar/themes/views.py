@@ -57,19 +57,17 @@ def edit(theme_id: int | None = None) -> Response:
     form = ThemeForm.for_record(theme) if theme_id else ThemeForm(since_year=today().year, position=100)
 
     def save() -> None:
-        save_theme(
-            theme,
-            name=form.name.data,
-            sign=form.sign.data,
-            palette=form.palette.data,
-            position=form.position.data,
-            since_year=form.since_year.data,
-            until_year=form.until_year.data,
-            needs_teaching=form.needs_teaching.data,
-            explanation=form.explanation.data,
-            version=form.version.data,
-            by=current_user,
-        )
+        values = {
+            "name": form.name.data,
+            "sign": form.sign.data,
+            "palette": form.palette.data,
+            "position": form.position.data,
+            "since_year": form.since_year.data,
+            "until_year": form.until_year.data,
+            "needs_teaching": form.needs_teaching.data,
+            "explanation": form.explanation.data,
+        }
+        save_theme(theme, values, version=form.version.data, by=current_user)
 
     heading = "修改主题" if theme_id else "增加主题"
     return form_view(
@@ -85,15 +83,13 @@ def edit_kind(kind_id: int | None = None) -> Response:
     form = KindForm.for_record(kind) if kind_id else KindForm(position=200, whose=Whose.ANYBODY)
 
     def save() -> None:
-        save_kind(
-            kind,
-            name=form.name.data,
-            whose=form.whose.data,
-            position=form.position.data,
-            is_active=form.is_active.data,
-            version=form.version.data,
-            by=current_user,
-        )
+        values = {
+            "name": form.name.data,
+            "whose": form.whose.data,
+            "position": form.position.data,
+            "is_active": form.is_active.data,
+        }
+        save_kind(kind, values, version=form.version.data, by=current_user)
 
     return form_view(form, save, "已保存。", _back_link(), record=kind, heading="修改类别" if kind_id else "增加类别")
 

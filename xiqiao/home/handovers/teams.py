@@ -37,7 +37,7 @@ def replace_in_teams(
         return [member for member in dict.fromkeys([*members, successor]) if member and member is not leaver]
 
     coming = select(Event).where(Event.series_id.in_([team.id for team in teams]), Event.starts_at > at)
-    for event in db.session.scalars(coming.where(Event.state.in_(OPEN_STATES)).options(*WHOLE_EVENTS)).unique().all():
+    for event in db.session.scalars(coming.where(Event.state.in_(OPEN_STATES)).options(*WHOLE_EVENTS)).all():
         if leaver in event.invitees:
             invite_anew(event, replaced(event.invitees), by=by, at=at)
     for team in teams:
