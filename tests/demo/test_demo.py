@@ -68,7 +68,7 @@ def test_generated_facts_of_a_recently_confirmed_demo_member_are_consistent(cont
         "confirmed": before(100),
         "phone": None,
     }
-    member = builder.enrol(life, branches[1], None)
+    [member] = builder.enrol([(life, None)], branches[1])
     builder.add_life_events([member])
     assert next(contradictions(facts_of(member.id), member.birth), None) is None
 
