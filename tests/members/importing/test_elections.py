@@ -91,6 +91,14 @@ def test_preview_names_above_the_folded_rows_who_leaves():
     assert listed(SMALL, answer=ADDITION).day_sentences == []
 
 
+def test_member_who_is_elected_to_an_office_is_not_named_as_leaving():
+    batch = listed("西九,李丁,书记,2026-12-1", *NEW[1:])
+    assert batch.day_sentences == ["1 个单位换届。不再担任：书记赵甲、宣传委员孙丙、委员周戊，详见各单位的第一行。"]
+    assert "李丁" not in staged_rows(batch)[0].changed["不再担任"][1]
+    confirmed(batch)
+    assert committee() == ({"书记李丁", "组织委员钱乙", "宣传委员赵甲"}, ELECTED_ON)
+
+
 def test_missing_day_is_asked_for_and_not_taken_from_the_old_term():
     batch = listed(*(line.removesuffix("2026-12-1") for line in NEW), "西十,王辛,书记,")
     assert [*batch.questions] == [SINCE_QUESTION]

@@ -136,8 +136,8 @@ class Elections:
         if has_term and not (change.ended or change.begun):
             return [RowOutcome(Action.SAME, seat.member.name, seat.row, changes=_title_line(seat)) for seat in seats]
         first, *others = (_seat_outcome(seat, seats, change, began_on) for seat in seats)
-        first.changes.update(_unit_lines(change, began_on, due_on))
-        first.plan["election"] = _plan(seats, change, began_on, due_on)
+        plan = first.plan["election"] = _plan(seats, change, began_on, due_on)
+        first.changes.update(_unit_lines(plan["leavers"], began_on, due_on))
         return [first, *others]
 
     def _election_day(self, unit: Unit) -> date | None:
@@ -173,9 +173,7 @@ def election_sentences(outcomes: Sequence[RowOutcome]) -> list[str]:
     plans = [plan for outcome in outcomes if (plan := outcome.plan.get("election"))]
     if not plans:
         return []
-    ended_ids = [key for plan in plans for key in plan["ended"]][:6]  # enough for five names and 等
-    posts = db.session.scalars(WHOLE_POSTS.where(Post.id.in_(ended_ids)).order_by(Post.id))
-    names = first_five(post.kind.label + post.member.name for post in posts)
+    names = first_five(title for plan in plans for title in plan["leavers"])
     return [f"{len(plans)} 个单位换届。" + (names and f"不再担任：{names}，详见各单位的第一行。")]
 
 
@@ -205,21 +203,23 @@ def _seat_outcome(seat: Seat, seats: Sequence[Seat], change: CommitteeChange, be
     return RowOutcome(action, seat.member.name, seat.row, changes=changes, plan={"election": None})
 
 
-def _unit_lines(change: CommitteeChange, began_on: date, due_on: date | None) -> dict[str, tuple[str, str]]:
+def _unit_lines(leavers: Sequence[str], began_on: date, due_on: date | None) -> dict[str, tuple[str, str]]:
     """Return the lines of the preview about the whole unit: its new term, and who leaves."""
     lines = {"新一届": ("", f"{day(began_on)}至{day(due_on)}")} if due_on else {}
-    if names := "、".join(post.kind.label + post.member.name for post in change.ended):
+    if names := "、".join(leavers):
         lines["不再担任"] = ("", f"{names}，任职到{day(eve(began_on))}")
     return lines
 
 
 def _plan(seats: Sequence[Seat], change: CommitteeChange, began_on: date, due_on: date | None) -> dict[str, Any]:
     """Return the plan that `election_writes` carries out. Without "due_on", the unit has its term already."""
+    left_posts = (post for post in change.ended if not any(seat.confirms(post) for seat in seats))
     return {
         "unit_id": seats[0].unit.id,
         "began_on": began_on.isoformat(),
         "due_on": due_on and due_on.isoformat(),
         "basis": next(filter(None, (seat.row.text("basis") for seat in seats)), ""),
         "ended": [post.id for post in change.ended],
+        "leavers": [post.kind.label + post.member.name for post in left_posts],
         "begun": [[kind.value, member.id] for kind, member in change.begun],
     }

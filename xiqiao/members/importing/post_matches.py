@@ -89,8 +89,9 @@ class PostRegister(PeopleRegister):
             self._higher_units[row_key] = post_unit
         if post_unit is None and form_meant(level) == BRANCH_FORMS:
             other = self.units.find(level, below=village_of(unit)).unit
-            owner = other.short_name if other else "别的支部"
-            return conflict(row, f"职务是{owner}的{kind.label}，这一行的单位却是{unit.short_name}，请核对。")
+            owner = other.short_name if other else f"“{level}”"
+            reason = f"职务是{owner}的{kind.label}，这一行的单位却是{unit.short_name}。"
+            return conflict(row, f"{reason}是{unit.short_name}的，请只写“{kind.label}”。")
         if post_unit is None:
             reason = f"不清楚“{level}{kind.label}”是哪个单位的：{unit.short_name}和它的上级都对不上。"
             advice = town_wording(f"是镇党委的，请写成“镇党委{kind.label}”；其他的，请核对单位和它的组织形式。")
