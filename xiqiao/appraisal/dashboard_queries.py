@@ -6,7 +6,7 @@ from sqlalchemy import Select, and_, func, or_, select, true
 from sqlalchemy.orm import aliased, contains_eager, selectinload
 
 from xiqiao.accounts.grants.queries import units_looked_after
-from xiqiao.appraisal.models import Judge, Round, StarChange, Station, StationState, StationStep
+from xiqiao.appraisal.models import IS_SIGNED, Judge, Round, StarChange, Station, StationState, StationStep
 from xiqiao.appraisal.panel.models import Recusal
 from xiqiao.appraisal.policy import PUBLISHED
 from xiqiao.appraisal.queries import is_undecided_recusal
@@ -163,10 +163,9 @@ def corrected_stations(account: Person, on: date) -> Select[Station]:
         .join(previous, and_(previous.station_id == AnnouncedStar.station_id, previous.id < AnnouncedStar.id))
         .where(AnnouncedStar.station_id == Station.id, AnnouncedStar.at >= since)
     )
-    is_signed = and_(Round.stage == Stage.DELIBERATING, Round.signed_on.is_not(None))
     stations = select(Station).join(Station.unit).join(Station.round).options(contains_eager(Station.round))
     is_own = is_inside(account.reach(*LOCAL))
-    return stations.where(is_own, or_(is_signed, Round.stage.in_(PUBLISHED)), corrections.exists()).order_by(Station.id)
+    return stations.where(is_own, or_(IS_SIGNED, Round.stage.in_(PUBLISHED)), corrections.exists()).order_by(Station.id)
 
 
 def rounds_to_sign() -> Select[Round]:

@@ -87,7 +87,7 @@ class TestRecusals:
         ):
             assert len(relations_of([judge], today())[judge.id]) == count, series.since
         series.until = None
-        assert propose_recusals(loaded(1), **office()) == 3
+        propose_recusals(loaded(1), **office())
         made = db.session.scalars(select(Recusal).order_by(Recusal.station_id)).all()
         assert [(each.kind, each.reason) for each in made] == [
             (RecusalKind.OWN_VILLAGE, "组织关系在东一"),
@@ -153,7 +153,8 @@ def test_recusal_is_proposed_but_not_applied_if_the_judge_has_submitted_a_sheet(
     propose_recusals(round_, **office())
     assert recusals() == [("评委b", "东一服务站", RecusalState.PROPOSED)]
     recused(round_, station, "judge-b", state=RecusalState.DISMISSED, is_pinned=True)
-    assert propose_recusals(round_, **office()) == 0
+    propose_recusals(round_, **office())
+    assert recusals() == [("评委b", "东一服务站", RecusalState.DISMISSED)]
     assert recused(round_, station, "judge-b", state=RecusalState.DISMISSED).is_pinned
 
 

@@ -1,14 +1,13 @@
 """Query for the accounts with a seat in a round that has not ended, to which the office must have no access."""
 
-from sqlalchemy import and_, exists, or_, select
+from sqlalchemy import exists, or_, select
 
-from xiqiao.appraisal.models import Judge, Round
+from xiqiao.appraisal.models import IS_SIGNED, Judge, Round
 from xiqiao.appraisal.rounds.stages import FINISHED, Stage
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
 
-_IS_SIGNED = and_(Round.stage == Stage.DELIBERATING, Round.signed_on.is_not(None))
 #: A sheet can be returned to its judge after the list was signed.
-_HAS_RETURNED_SHEET = exists().where(
+HAS_RETURNED_SHEET = exists().where(
     ScoreSheet.judge_id == Judge.id,
     ScoreSheet.is_effective,
     ScoreSheet.state == SheetState.DRAFT,
@@ -20,5 +19,5 @@ _HAS_NOT_ENDED = or_(Round.stage.not_in(FINISHED), Round.stopped_in == Stage.SCO
 SEATED_ACCOUNT_IDS = (
     select(Judge.account_id)
     .join(Round, Round.id == Judge.round_id)
-    .where(_HAS_NOT_ENDED, or_(~_IS_SIGNED, _HAS_RETURNED_SHEET))
+    .where(_HAS_NOT_ENDED, or_(~IS_SIGNED, HAS_RETURNED_SHEET))
 )

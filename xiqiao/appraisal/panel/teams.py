@@ -11,12 +11,11 @@ from sqlalchemy import delete, select, update
 
 from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.panel.actions import refuse_after_scoring
-from xiqiao.appraisal.panel.models import Assignment, Recusal, RecusalState
+from xiqiao.appraisal.panel.models import Assignment, RecusalState
 from xiqiao.appraisal.panel.recusals import propose_recusals
 from xiqiao.appraisal.panel.team_plans import Exclusions, TeamPlan, propose_teams, village_of
-from xiqiao.appraisal.queries import absences_of, exclusion_reasons, judged_stations, teams_of
+from xiqiao.appraisal.queries import absences_of, exclusion_reasons, judged_stations, recusals_of, teams_of
 from xiqiao.appraisal.results.ledger import ASIDE
-from xiqiao.appraisal.rounds.rules import Basis
 from xiqiao.appraisal.sheets.queries import is_marked
 from xiqiao.appraisal.visits.actions import invite_panel_anew
 from xiqiao.audit.record import audit_log
@@ -46,9 +45,8 @@ def stored_plan(round_: Round, stations: Sequence[Station]) -> TeamPlan:
 
 def exclusions_of(round_: Round) -> Exclusions:
     """Return who does not score where. An undecided recusal counts, so that upholding it leaves no team short."""
-    recusals = select(Recusal.judge_id, Recusal.station_id).join(Recusal.judge)
-    recusals = recusals.where(Judge.round_id == round_.id, Recusal.state != RecusalState.DISMISSED)
-    recused = {(judge_id, station_id) for judge_id, station_id in db.session.execute(recusals)}
+    recusals = (recusal for recusal in recusals_of(round_) if recusal.state is not RecusalState.DISMISSED)
+    recused = {(recusal.judge_id, recusal.station_id) for recusal in recusals}
     return recused | {(judge.id, station.id) for _, judge, station in absences_of(round_)}
 
 
@@ -58,7 +56,7 @@ def teams_remark(round_: Round) -> str:
     if not teams:
         return ""
     rules = round_.rules
-    has_quota = rules.basis is not Basis.THRESHOLD and any(star.quota is not None for star in rules.stars)
+    has_quota = rules.asks_quota and any(star.quota is not None for star in rules.stars)
     is_capped = rules.most is not None and rules.most < len(teams)
     numbers = {judge.team for judge in round_.judges if judge.team}
     are_different = len(numbers) > 1 if numbers else len(set(map(frozenset, teams.values()))) > 1

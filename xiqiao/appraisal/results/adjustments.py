@@ -31,12 +31,11 @@ def make_adjustment(
     indicator: Indicator | None = None,
     by: Person,
     at: datetime,
-    is_reason_shown: bool = False,
 ) -> Adjustment:
     """Register 加分, 减分 or 一票否决. Raises RuleBroken.
 
     `points` has no sign: the kind says whether it is added or deducted, and a veto ignores it. Under an `indicator`
-    of the rubric, the points must also keep to that indicator's steps and maximum. With `is_reason_shown`, the
+    of the rubric, the points must also keep to that indicator's steps and maximum. The
     station reads the reason on its 反馈单.
     """
     _refuse_closed(station.round, is_of_table=indicator is not None)
@@ -53,7 +52,7 @@ def make_adjustment(
         points=points,
         reason=reason,
         minute=minute,
-        is_reason_shown=is_reason_shown,
+        is_reason_shown=True,
         by_name=by.name,
         at=at,
     )

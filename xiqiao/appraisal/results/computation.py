@@ -19,7 +19,7 @@ from xiqiao.appraisal.results.list_remarks import add_list_remarks
 from xiqiao.appraisal.results.models import Result, ResultSet, SetState
 from xiqiao.appraisal.results.progress import incomplete_sheets, progress_of
 from xiqiao.appraisal.results.queries import results_of, sets_of, valid_set, why_outdated
-from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rounds.stages import FINISHED, Stage
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -31,7 +31,7 @@ def _refuse_unready(round_: Round) -> None:
     """Refuse a computation before scoring has closed, after the round has ended, or while marks are missing."""
     if not round_.switches.shows_results:
         raise RuleBroken("评分还没有结束，不能计算结果。")
-    if round_.stage in (Stage.DECIDED, Stage.STOPPED):
+    if round_.stage in FINISHED:
         raise RuleBroken(f"这一轮现在是“{round_.stage.label}”，结果不能再改。")
     if judge_names := [judge.name for judge, _ in progress_of(round_).owed]:
         raise RuleBroken(f"还有评分表没有提交：{'、'.join(judge_names)}。提交或者撤销退回以后再计算。")

@@ -96,8 +96,7 @@ def _points(line: ResultLine, marks: StationMarks, numbers: Sequence[str]) -> li
 
 
 def _star(line: ResultLine) -> str | None:
-    is_open = line.result.is_undecided and line.decision is None
-    return None if line.is_unrated or is_open else STARS[line.star]
+    return None if line.is_unrated or line.is_open_tie else STARS[line.star]
 
 
 def _signature_text(round_: Round, results: ResultSet) -> str:

@@ -53,7 +53,7 @@ def _planned_steps(round_: Round) -> Iterator[RoundStep]:
 
 
 def planned_end(round_: Round) -> date | None:
-    """Return the planned last day of the present stage, if there is one."""
+    """Return the planned last day of the present stage, if there is one. The round must not be stopped."""
     step = next(step for step in _planned_steps(round_) if step.stage is round_.stage)
     return step.until.day if step.until else None
 
@@ -70,11 +70,8 @@ def time_line(
     """Yield all stages with their planned last days, given that the current `stage` began on `since`.
 
     The `lengths` are in working days. A `published_end` replaces the computed end of the current stage, because a
-    published date must not move when holidays change. For a stopped round, yield only that stage.
+    published date must not move when holidays change.
     """
-    if stage is Stage.STOPPED:
-        yield RoundStep(stage)
-        return
     position = ORDER.index(stage)
     yield from map(RoundStep, ORDER[:position])
     start: date | None = since

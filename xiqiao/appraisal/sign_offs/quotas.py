@@ -28,7 +28,7 @@ def quota_warnings(round_: Round, lines: Sequence[ResultLine]) -> list[QuotaWarn
 
     There are none once the round is over, or while a tie awaits its decision and the numbers are still open.
     """
-    has_open_tie = any(line.result.is_undecided and not line.decision for line in lines)
+    has_open_tie = any(line.is_open_tie for line in lines)
     by_hand = [line for line in lines if line.result.is_undecided or line.star != line.result.computed_star]
     if round_.stage not in REVIEWING or has_open_tie or not by_hand:
         return []

@@ -90,7 +90,7 @@ def changes_since_signing(round_: Round, results: ResultSet) -> list[str]:
 def undo_signing(round_: Round, *, version: int | None, by: Person) -> None:
     """Remove the signature of a short round. Its stars are no longer valid. Raises VersionConflict, RuleBroken."""
     round_.check_version(version)
-    if round_.signed_on is None or round_.stage is not Stage.DELIBERATING:
+    if not round_.is_signed:
         raise RuleBroken("没有可以撤回的签字登记。")
     round_.signed_on = None
     round_.signed_by_name = None
