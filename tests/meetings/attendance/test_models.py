@@ -7,6 +7,7 @@ import pytest
 from tests.meetings.votes.helpers import field_refusal
 from xiqiao.meetings.attendance.actions import AttendanceMark, read_fingerprints, refuse_mark
 from xiqiao.meetings.attendance.models import AbsenceReason, Attendance, Counts, Presence, counts, unmarked
+from xiqiao.meetings.models import Sitting
 
 HERE, ONLINE, AWAY = Presence
 
@@ -53,7 +54,9 @@ def test_attendance_counts_depend_on_the_options_for_online_election_and_time(
 )
 def test_contradictory_attendance_marks_are_refused_with_a_field_error(presence, marks, words):
     mark = AttendanceMark(7, presence, **marks)
-    assert words in field_refusal(refuse_mark, mark, name="甲", meeting_day=date(2026, 5, 4), today=date(2026, 5, 6))
+    assert words in field_refusal(
+        refuse_mark, mark, name="甲", sitting=Sitting(day=date(2026, 5, 4)), today=date(2026, 5, 6)
+    )
 
 
 def test_attendance_fingerprints_without_an_id_are_skipped():
