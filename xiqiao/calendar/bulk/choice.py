@@ -110,10 +110,6 @@ def counts_by_day(events: Select[Event], rows: Iterable[Event]) -> dict[SeriesAn
     return counts
 
 
-def count_of(events: Select[Event]) -> int:
-    return db.session.scalar(select(func.count()).select_from(events.order_by(None).subquery())) or 0
-
-
 def _matches(words: str) -> Iterator[ColumnElement[bool]]:
     """Yield the conditions for searched words: a day such as 1月5日, or parts of the title or the unit's name."""
     try:
