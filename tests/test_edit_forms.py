@@ -143,6 +143,7 @@ def changed_columns():
     event.remove(Session, "before_flush", note_changes)
 
 
+@pytest.mark.long
 def test_edit_forms_store_what_is_typed_and_nothing_else(app, in_db, visitor, changed_columns):
     in_db(furnish)
     rules = [rule for rule in app.url_map.iter_rules() if rule.rule.endswith("/edit") and not rule.build_only]

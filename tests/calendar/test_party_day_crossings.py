@@ -291,6 +291,7 @@ def test_branch_has_one_party_day_a_month_after_a_merger_of_villages(repeat):
     assert {day.day for day in db.session.scalars(days)} == {12}
 
 
+@pytest.mark.long
 def test_upgrade_stores_the_halls_once(halls):
     series, hall = halls
     db.session.execute(update(Event).values(hall_id=None))

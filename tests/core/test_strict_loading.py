@@ -49,6 +49,7 @@ def test_forgotten_relationship_raises_in_tests(context):
         _ = account("feng").member
 
 
+@pytest.mark.long
 @pytest.mark.both_engines
 @pytest.mark.own_app
 def test_server_loads_a_forgotten_relationship_and_shows_the_dashboard_after_an_sql_error(settings):

@@ -191,6 +191,7 @@ def test_text_parsers_do_not_crash_on_input_with_a_repeated_part(name):
             read(READERS[name], text)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("name", READERS)
 @given(data=st.data())
 def test_text_parsers_do_not_crash_on_randomly_mutated_input(name, data):

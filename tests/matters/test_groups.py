@@ -57,6 +57,7 @@ def test_erasure_finds_the_name_in_a_report_that_she_has_left(context):
     assert hebo.name not in {step.by_name for step in load(target.id).steps}
 
 
+@pytest.mark.long
 @pytest.mark.both_engines
 def test_upgrade_flattens_chains_and_stores_project_answerer_and_calls(context):
     first, middle, last = joined_twice()

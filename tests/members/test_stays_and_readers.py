@@ -4,6 +4,7 @@ from datetime import date
 from io import BytesIO
 from itertools import product
 
+import pytest
 from openpyxl import load_workbook
 
 from tests.members.people import enrol, enter, transfer
@@ -133,6 +134,7 @@ def test_page_stays_with_the_last_of_several_branches_of_one_kind(context):
     assert [holder.branch_id for holder in (mover, visiting, mistaken)] == [market.id, *[unit(ESTATE).id] * 2]
 
 
+@pytest.mark.long
 def test_upgrade_returns_stored_pages_to_the_keeping_branch(app, in_db):
     with in_db:
         standings = {}

@@ -56,6 +56,7 @@ def assert_repaired():
     assert (in_force(TARGETS[Category.PARK]), in_force(CAPS[Category.PARK])) == (3, 0)
 
 
+@pytest.mark.long
 def test_upgrade_repairs_the_database_and_its_restored_backup(run, app):
     with app.app_context():
         store_leftovers()

@@ -8,18 +8,18 @@ from pathlib import Path
 #: Modules that the program loads when it starts: `conftest.py` imports this file after the program and before any test.
 READ_AT_START = frozenset(sys.modules)
 
+#: Folders and files whose tests `make test` leaves out, except for those of `SHORT_STORIES`.
 LONG = (
     "tests/journeys/",
     "tests/readers/",
     "tests/soak/",
+    "tests/town_year/",
     "tests/launch/test_launch.py",
     "tests/operations/releases/",
-    "tests/operations/backups/test_upgrade",
-    "tests/operations/backups/test_restored_",
-    "tests/town_year/test_backlog.py",
-    "tests/town_year/test_january.py",
-    "tests/town_year/test_village.py",
+    "tests/operations/backups/",
 )
+#: The three main jobs from an empty installation, and the making and checking of a backup.
+SHORT_STORIES = ("tests/town_year/test_year.py", "tests/operations/backups/test_actions.py")
 #: Names whose use shows that the tests of a file start other processes.
 STARTS_PROCESSES = re.compile(r"\b(subprocess|forked|killed_while|office_suite|programs_started)\b")
 #: Thresholds of the garbage collector. With Python's defaults, collecting takes a twentieth of a run. The last two

@@ -114,6 +114,7 @@ class Clerk(Visitor):
         self.press("/publication")
 
 
+@pytest.mark.long
 def test_subdistrict_is_set_up_end_to_end_and_no_page_mentions_xiqiao(app, slips):
     clerk = Clerk(app)
     clerk.arrive("/")

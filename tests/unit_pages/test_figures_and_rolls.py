@@ -109,6 +109,7 @@ def expected_band(years, steps):
     return max((step for step in (0, *steps) if step <= years), default=0)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(4))
 def test_figures_agree_with_the_roll_of_every_unit_on_every_day(context, seed):
     """The roll is computed for one person at a time, the figures for all at once: they must say the same."""

@@ -131,6 +131,7 @@ def migrate_again():
     upgrade()
 
 
+@pytest.mark.long
 @pytest.mark.both_engines
 @pytest.mark.parametrize(("had_results", "expected"), [(True, ["90.02", "89.99"]), (False, ["90.00", "90.00"])])
 def test_migration_keeps_rounded_weights_only_for_rounds_that_have_results(lin, in_db, had_results, expected):
@@ -149,6 +150,7 @@ def test_migration_keeps_rounded_weights_only_for_rounds_that_have_results(lin, 
         db.session.execute(update(Indicator).values(scaling_json=None))
 
 
+@pytest.mark.long
 def test_migration_detects_scaled_rubrics_and_leaves_typed_weights_alone(lin, in_db):
     begin(lin, in_db, TABLE_70_30, role_5="office", is_rest_scaled="y")
     begin(lin, in_db, ([*HEAD, "权重"], ["甲", "酌情给分", 60, 50.01], ["乙", "酌情给分", 60, 49.99]))

@@ -156,6 +156,7 @@ def _conclude():
     confirm(now() + WEEKS)
 
 
+@pytest.mark.long
 @pytest.mark.both_engines
 @pytest.mark.parametrize(
     ("steps", "acts", "stars"),

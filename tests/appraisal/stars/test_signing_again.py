@@ -57,6 +57,7 @@ def test_signing_again_after_a_veto_keeps_the_last_day_and_the_due_check(in_db, 
     assert ("待年度复核" in page) == is_recheck_due
 
 
+@pytest.mark.long
 @pytest.mark.both_engines
 def test_upgrade_counts_the_stars_of_a_signed_round_from_its_signature(in_db):
     in_db(second_round)

@@ -70,6 +70,7 @@ def copy_round(round_id, **changes):
         db.session.execute(insert(Station).values(values | {"round_id": copy_id}))
 
 
+@pytest.mark.long
 @pytest.mark.both_engines
 def test_migration_adds_the_village_to_duplicate_names_in_unsigned_open_rounds(context):
     round_ = short_round()

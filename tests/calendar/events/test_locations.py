@@ -73,6 +73,7 @@ def test_restoring_at_the_same_place_is_no_relocation(context):
     assert not one(EventChange, event_id=event.id, what=Change.RESTORED).has_new_place
 
 
+@pytest.mark.long
 @pytest.mark.both_engines
 def test_upgrade_takes_replaced_typed_places_out_of_stored_changes(context):
     cases = [

@@ -18,6 +18,7 @@ COPY = "本月主题：学雷锋\n规定动作：\n1. 重温誓词\n2. 交党费
 EDITED = COPY.replace("交党费", "扫街")
 
 
+@pytest.mark.long
 @pytest.mark.both_engines
 def test_upgrade_removes_only_unedited_copies_from_party_days_that_are_not_held(context):
     texts = {"topic": "学雷锋", "acts": "重温誓词\n\n交党费", "headings": "议事", "changed_by_name": ""}

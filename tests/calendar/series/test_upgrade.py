@@ -12,6 +12,7 @@ from xiqiao.core.db import db
 from xiqiao.operations.schema import MIGRATIONS
 
 
+@pytest.mark.long
 @pytest.mark.both_engines
 def test_migration_marks_a_series_as_for_all_branches_only_if_it_includes_them_all(repeat):
     of_village = [branch.short_name for branch in branches_below(unit("樵东村"))]

@@ -155,6 +155,7 @@ def planned_by_a_release():
     return project
 
 
+@pytest.mark.long
 @pytest.mark.both_engines
 def test_upgrade_adds_a_completion_milestone_only_to_running_projects(context):
     keys = [planned_by_a_release().id, done(planned_by_a_release(), "").id, planned().id]

@@ -25,6 +25,7 @@ def old(matter, title=SAID):
     return matter.id
 
 
+@pytest.mark.long
 def test_upgrade_converts_matters_of_the_first_release_to_the_current_form():
     """All ways at once, since each upgrade takes as long as ten tests."""
     new, taken = old(reported(SAID)), old(accepted(reported(SAID)), "祠堂后面的井盖松了")

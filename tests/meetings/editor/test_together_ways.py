@@ -92,6 +92,7 @@ def stored(key):
     }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(4))
 def test_joint_page_and_single_passes_give_the_same_records_papers_and_readers(visitor, in_db, monkeypatch, seed):
     story = story_of(seed)

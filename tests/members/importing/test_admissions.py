@@ -218,6 +218,7 @@ def test_january_changes_leave_last_years_figures_of_an_upgraded_register(contex
     assert figures_of_2026() == before
 
 
+@pytest.mark.long
 @pytest.mark.both_engines
 def test_migration_looks_through_the_copy_of_a_transfer_and_keeps_its_undo(context):
     as_stored_by_1_21()
