@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from xiqiao.accounts.grants.queries import open_grants
 from xiqiao.accounts.local_accounts import is_left_to_office
 from xiqiao.accounts.models import Account, Grant
-from xiqiao.accounts.queries import is_still_here
+from xiqiao.accounts.queries import is_open_account
 from xiqiao.core.authority import Person
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
@@ -27,10 +27,6 @@ from xiqiao.organisation.unit_hooks import UnitHooks
 BRANCHES = select(Unit.id).where(Unit.form.in_(BRANCH_FORMS), ~Unit.is_functional)
 
 
-def _is_open_account() -> ColumnElement[bool]:
-    return and_(Account.disabled_at.is_(None), ~Account.is_guest, is_still_here())
-
-
 def _is_member_elsewhere(unit: Unit) -> ColumnElement[bool]:
     return exists().where(Member.id == Account.member_id, Member.branch_id != unit.id)
 
@@ -42,9 +38,9 @@ def _outlasts(unit: Unit, last_day: date) -> ColumnElement[bool]:
 class AccountsOnUnits(UnitHooks):
     def why_not_end(self, unit: Unit, on: date) -> str | None:
         """Refuse while an open account has a role at the unit, or belongs there and to no member of another branch."""
-        is_stranded = and_(Account.unit_id == unit.id, _is_open_account(), ~_is_member_elsewhere(unit))
+        is_stranded = and_(Account.unit_id == unit.id, is_open_account(), ~_is_member_elsewhere(unit))
         names = db.session.scalars(select(Account.name).where(is_stranded).order_by(Account.id)).all()
-        grants = open_grants(_outlasts(unit, on), _is_open_account())
+        grants = open_grants(_outlasts(unit, on), is_open_account())
         if not names and not grants:
             return None
         holders = first_five(dict.fromkeys([*names, *(grant.account.name for grant in grants)]))

@@ -5,7 +5,6 @@ from tests.support.helpers import cases
 from xiqiao.organisation.importing.derived_facts import (
     form_by_names,
     is_same_unit,
-    kind_by_name,
     likely_kind,
     short_name_of,
     unit_above,
@@ -99,7 +98,7 @@ FORMS = """
 
 def test_full_name_of_a_unit_determines_its_kind_its_form_and_its_short_name():
     for name, above, facts in cases(FACTS):
-        kind = kind_by_name(name, UNITS[above])
+        kind = likely_kind("", name, UNITS[above])
         short = short_name_of(name, kind, UNITS[above], FINDER)
         assert f"{kind.label} {form_by_names(kind, name).label} {short}" == facts, name
 

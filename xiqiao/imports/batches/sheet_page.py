@@ -63,11 +63,11 @@ def _grid(sheet: RawSheet, header_field: str, fields: dict[str, tuple[ColumnHead
     header_row = max((heading.row for heading, _ in fields.values()), default=0)
     rows_to_header = sum(number <= header_row for number, _, _ in sheet.rows)
     row_count = rows_to_header + ROWS_BELOW_HEADER if header_row else HEADER_WITHIN
-    paginate = sheet.rows[:row_count]
-    width = min(COLUMNS_SHOWN, max(len(cells) for _, _, cells in paginate))
+    shown_rows = sheet.rows[:row_count]
+    width = min(COLUMNS_SHOWN, max(len(cells) for _, _, cells in shown_rows))
     columns = [SheetColumn(*fields.get(get_column_letter(number), (None, None))) for number in range(1, width + 1)]
     rows = []
-    for number, _, cells in paginate:
+    for number, _, cells in shown_rows:
         texts = [shown_text(cell)[:CHARACTERS_SHOWN] for cell in cells[:width]]
         texts += [""] * (width - len(texts))
         if number == header_row:  # a header that is merged downwards has no text in its last row

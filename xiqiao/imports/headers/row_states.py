@@ -4,9 +4,10 @@ People who left or died must not be imported as members, and cancelled events no
 """
 
 import re
-import unicodedata
 from collections.abc import Iterator, Sequence
 from typing import Any
+
+from xiqiao.imports.cells.columns import spaceless
 
 #: Key for a column of states, which says whether a row is still valid.
 ROW_STATE = "row_state"
@@ -165,7 +166,7 @@ def find_end_words(cells: Sequence[Any], *, of_people: bool, of_members: bool) -
     cell has to match, because 慰问已故老党员家属 is a valid event. A list of people that is not `of_members` has office
     holders, so leaving the office counts too.
     """
-    texts = [*map(_without_spaces, cells)]
+    texts = [spaceless(cell) if isinstance(cell, str) else "" for cell in cells]
     if not of_people:
         yield from _void_cells(texts)
         return
@@ -188,7 +189,3 @@ def _void_cells(texts: Sequence[str]) -> Iterator[tuple[int, str]]:
         candidates = [text, *IN_BRACKETS.findall(text)]
         if any(pattern.fullmatch(candidate) for pattern in (VOID, NOT_YET) for candidate in candidates):
             yield index, text
-
-
-def _without_spaces(cell: Any) -> str:
-    return re.sub(r"\s", "", unicodedata.normalize("NFKC", cell)) if isinstance(cell, str) else ""

@@ -8,7 +8,7 @@ from xiqiao.core.display.formatting import brief_day, shortened
 from xiqiao.core.text.phones import without_phones
 from xiqiao.matters.models import ANSWER, EVALUATION, MILESTONES, NOTICE, Matter, MatterState, Step
 from xiqiao.matters.reports.actions import reporter_account
-from xiqiao.matters.steps import MatterEvent, is_vote, open_steps
+from xiqiao.matters.steps import MatterEvent, awaits_answer, is_vote
 from xiqiao.matters.workflow.vote_records import shown_remark, tally_text
 
 _LONGEST_GIST = 30
@@ -69,8 +69,7 @@ class ReadableTexts:
         if matter.state is MatterState.DROPPED:
             droppings = [step for step in matter.steps if step.entry == MatterEvent.DROPPED.value]
             return MatterResult("原因", self.step_text(droppings[-1]))
-        awaits_answer = any(step.entry == ANSWER for step in open_steps(matter.steps))
-        return None if awaits_answer else self.result(matter.steps)
+        return None if awaits_answer(matter) else self.result(matter.steps)
 
     def author(self, step: Step) -> str:
         is_named_reporter = step.by_name and not step.by_unit

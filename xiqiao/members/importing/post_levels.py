@@ -2,7 +2,7 @@
 
 import re
 
-from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitForm, ids_above
+from xiqiao.organisation.models import BRANCH_FORMS, VILLAGES, Unit, UnitForm
 from xiqiao.organisation.town_names import LEVELS
 from xiqiao.organisation.unit_names import UnitFinder, form_meant
 
@@ -32,8 +32,7 @@ def unit_at_level(level: str, row_unit: Unit, units: UnitFinder) -> Unit | None:
     names_town = owner in LEVELS or (town in units.find(owner).units if owner else row_unit is town)
     if names_town:
         return town if forms in (None, (UnitForm.COMMITTEE,)) else None
-    lineage = [row_unit, *(units.by_id[key] for key in reversed(ids_above(row_unit)))]
-    for unit in lineage:
+    for unit in reversed(units.lineage(row_unit)):
         if unit is not town and (forms is None or unit.form in forms) and _is_called(unit, owner, units):
             return unit
     return units.find(level).unit if len(owner) > 2 else None  # a member may hold a post in another village

@@ -3,14 +3,12 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
-from itertools import zip_longest
 
 from xiqiao.core.dates import PartialDate, eve
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.text.lists import grouped_rows
 from xiqiao.imports.cells import dates as date_cells
-from xiqiao.imports.cells.names import name_alone
 from xiqiao.imports.importers import (
     DOUBT,
     Action,
@@ -22,10 +20,9 @@ from xiqiao.members.importing.elections import SINCE_QUESTION, BadRow, Elections
 from xiqiao.members.importing.matches import IS_OTHER, IS_SAME
 from xiqiao.members.importing.people import (
     PeopleRegister,
-    date_of,
     is_group,
     is_member_of,
-    may_be_same_month,
+    may_be_renamed,
 )
 from xiqiao.members.importing.post_levels import is_branch_level_above_branches, unit_at_level
 from xiqiao.members.models import COMMITTEE, Member, Post, PostKind
@@ -144,7 +141,7 @@ class PostRegister(PeopleRegister):
     def _likely_member(self, row: Row, unit: Unit) -> Member | None:
         """Return the member of the unit who has nearly the row's name, or its phone; None unless exactly one fits."""
         members = (member for branch, members in self._by_branch.items() if unit.contains(branch) for member in members)
-        likely_members = [member for member in members if _may_be_renamed(member, row)]
+        likely_members = [member for member in members if may_be_renamed(member, row)]
         return likely_members[0] if len(likely_members) == 1 else None
 
     def _group(self, row: Row, branch: Unit, leader: Member) -> Unit | None:
@@ -226,15 +223,6 @@ class PostRegister(PeopleRegister):
         elif is_branch_level_above_branches(row.text("level"), unit):
             lines[DOUBT] = ("", f"表里写的是支部的职务，{unit.short_name}却是{unit.form.label}，请核对。")
         return lines
-
-
-def _may_be_renamed(member: Member, row: Row) -> bool:
-    """Return whether the month of birth fits, and the phone is the same or only one character of the name differs."""
-    if not may_be_same_month(member.birth, date_of(row, "birth")):
-        return False
-    has_same_phone = bool(member.phone and member.phone == row.values.get("phone"))
-    pairs = zip_longest(name_alone(row.title), name_alone(member.name))
-    return has_same_phone or sum(first != second for first, second in pairs) == 1
 
 
 def _can_replace(holder: Post, since: date) -> bool:
