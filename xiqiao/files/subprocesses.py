@@ -5,7 +5,6 @@ import logging
 import re
 import subprocess
 import sys
-from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -17,22 +16,15 @@ _IMPORT_ERROR = re.compile(rb"^(?:ModuleNotFound|Import)Error: .*", re.MULTILINE
 
 
 def run_script(script: Path, *arguments: str, timeout: float, message: bytes | None = None) -> Any:
-    """Run one of our own scripts with the server's packages, and return the JSON that it prints.
+    """Run one of our scripts with the server's packages and `message` as its input, and return the JSON that it prints.
 
     Raises TimeoutExpired, ValueError if it ends without an answer, and RuleBroken if a library is missing.
+    The script gets a process group of its own, since Ctrl-C reaches every process in the group of the terminal.
     """
     # Both flags keep the script's folder out of the path. -I also hides PYTHONPATH and `pip install --user`.
     flag = "-I" if sys.flags.isolated else "-P"
-    return json.loads(output_of([sys.executable, flag, str(script), *arguments], timeout, message))
-
-
-def output_of(command: Sequence[str], timeout: float, message: bytes | None) -> bytes:
-    """Run a command with `message` as its input. Raises TimeoutExpired, and RuleBroken if a library is missing.
-
-    It gets a process group of its own, since Ctrl-C reaches every process in the group of the terminal.
-    """
     process = subprocess.run(  # noqa: S603  # no part of the command comes from a user
-        command,
+        [sys.executable, flag, str(script), *arguments],
         input=message,
         capture_output=True,
         timeout=timeout,
@@ -43,4 +35,4 @@ def output_of(command: Sequence[str], timeout: float, message: bytes | None) -> 
     if process.returncode == 1 and (error := _IMPORT_ERROR.search(process.stderr)):
         _log.error("A subprocess lacks a library. %s", error[0].decode(errors="replace"))
         raise RuleBroken("服务器缺少处理这种文件的程序，不是文件的问题。请告诉系统管理员。")
-    return process.stdout
+    return json.loads(process.stdout)

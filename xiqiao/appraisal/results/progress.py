@@ -117,7 +117,7 @@ class ScoreGrid:
     #: In the order of `judges`.
     owed_counts: Sequence[int]
     #: Judges who left, and whose sheets count at stations that somebody, perhaps a substitute, still has to score.
-    replaced: Sequence[Judge] = ()
+    replaced: Sequence[Judge]
 
     @property
     def tables(self) -> list[TeamTable]:

@@ -53,7 +53,7 @@ class IndicatorLoss:
     #: The reason that judges wrote at most stations; "" unless the same words recur.
     reason: str
     #: Name under which the indicator is shown; see `line_names`.
-    name: str = ""
+    name: str
 
     @property
     def station_count(self) -> int:

@@ -48,7 +48,7 @@ class LeftOutQuestion(NamedTuple):
     shortfall: str
     absentees: list[Absentee]
     #: People who came although the register leaves them out: name, and URL of that entry or "".
-    attendees: tuple[tuple[str, str], ...] = ()
+    attendees: tuple[tuple[str, str], ...]
 
 
 def left_out_question(meeting: Meeting) -> LeftOutQuestion | None:
