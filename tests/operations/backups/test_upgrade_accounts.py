@@ -1,10 +1,10 @@
-"""Migration 0150: stored answers about old words and visits get their account where the log is certain."""
+"""Migrations 0150 and 0153: stored answers and visits get their account where the log is certain."""
 
 import pytest
 from flask_migrate import downgrade, upgrade
 from sqlalchemy import select
 
-from tests.meetings.helpers import loaded
+from tests.meetings.helpers import loaded, started
 from tests.meetings.ready import finalised
 from tests.meetings.village import open_account
 from tests.support.actions import reopen
@@ -12,6 +12,8 @@ from tests.support.cast import account, member, unit
 from tests.support.days import soon
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.meetings.proposals.answers import answer_criticism
+from xiqiao.meetings.proposals.questions import criticism_stamp
 from xiqiao.meetings.workflow.old_words import OldWords, answer_old_words
 from xiqiao.members.models import Visit
 from xiqiao.members.visits.actions import make_visit, plan_visit
@@ -40,6 +42,18 @@ def test_answer_gets_its_account_and_only_a_no_is_asked_again(context):
     assert [answer.by_id for answer in stored] == [account("feng").id, account("namesake").id, None]
     assert [answer.closes for answer in stored] == [True, False, True]
     assert [OldWords(loaded(key)).awaits_answer for key in ids] == [False, True, False]
+
+
+def test_closed_item_gets_the_account_that_answered_unless_that_wrote_it(person):
+    ids = []
+    for answers in ([("feng", True), ("liang", True)], [("liang", True)], [("feng", True), ("feng", False)]):
+        meeting = started(headings=["租金"])
+        meeting.sitting.items[0].writer_id = account("liang").id
+        for login, is_criticism in answers:
+            answer_criticism(meeting, is_criticism=is_criticism, stamp=criticism_stamp(meeting), by=person(login))
+        ids.append(meeting.id)
+    migrate_again()
+    assert [loaded(key).sitting.items[0].closed_by_id for key in ids] == [account("feng").id, None, None]
 
 
 def test_visit_gets_its_account_unless_namesakes_have_planned_for_the_member(context):
