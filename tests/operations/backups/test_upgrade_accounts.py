@@ -56,6 +56,18 @@ def test_closed_item_gets_the_account_that_answered_unless_that_wrote_it(person)
     assert [loaded(key).sitting.items[0].closed_by_id for key in ids] == [account("feng").id, None, None]
 
 
+def test_closed_item_gets_no_account_from_answers_up_to_the_last_no(person):
+    ids = []
+    for answers in ([("feng", True), ("feng", False), ("liang", True)], [("liang", False), ("feng", True)]):
+        meeting = started(headings=["租金"])
+        meeting.sitting.items[0].writer_id = account("liang").id
+        for login, is_criticism in answers:
+            answer_criticism(meeting, is_criticism=is_criticism, stamp=criticism_stamp(meeting), by=person(login))
+        ids.append(meeting.id)
+    migrate_again()
+    assert [loaded(key).sitting.items[0].closed_by_id for key in ids] == [None, account("feng").id]
+
+
 def test_visit_gets_its_account_unless_namesakes_have_planned_for_the_member(context):
     open_account("namesake", "冯月好", "东一")
     plans = [("何炳坤", "feng"), ("何炳坤", "wen"), ("关树根", "namesake"), ("潘秀珍", "feng"), ("潘秀珍", "namesake")]

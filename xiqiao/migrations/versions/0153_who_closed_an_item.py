@@ -13,10 +13,16 @@ branch_labels = None
 depends_on = None
 
 # The log has the answers, but not the ticks. The writer's own answer never stands in her way.
+# A 没有 withdraws all answers before it.
 FIND_CLOSERS = """
 UPDATE agenda_item SET closed_by_id = (
     SELECT actor_id FROM meeting JOIN audit_entry ON ref_kind = 'meeting' AND ref_id = meeting.id
     WHERE meeting.sitting_id = agenda_item.sitting_id AND act = 'meeting.criticism_answered' AND actor_id <> writer_id
+    AND seq > (
+        SELECT COALESCE(MAX(seq), 0) FROM meeting JOIN audit_entry ON ref_kind = 'meeting' AND ref_id = meeting.id
+        WHERE meeting.sitting_id = agenda_item.sitting_id AND act = 'meeting.criticism_answered'
+        AND details LIKE '%"没有"%'
+    )
     ORDER BY seq DESC LIMIT 1
 ) WHERE is_criticism
 """
