@@ -44,7 +44,7 @@ def test_answer_gets_its_account_and_only_a_no_is_asked_again(context):
     assert [OldWords(loaded(key)).awaits_answer for key in ids] == [False, True, False]
 
 
-def test_closed_item_gets_the_account_that_answered_unless_that_wrote_it(person):
+def test_closed_item_gets_the_account_that_answered_and_its_writer_only_if_nobody_else_did(person):
     ids = []
     for answers in ([("feng", True), ("liang", True)], [("liang", True)], [("feng", True), ("feng", False)]):
         meeting = started(headings=["租金"])
@@ -53,7 +53,8 @@ def test_closed_item_gets_the_account_that_answered_unless_that_wrote_it(person)
             answer_criticism(meeting, is_criticism=is_criticism, stamp=criticism_stamp(meeting), by=person(login))
         ids.append(meeting.id)
     migrate_again()
-    assert [loaded(key).sitting.items[0].closed_by_id for key in ids] == [account("feng").id, None, None]
+    closer_ids = [loaded(key).sitting.items[0].closed_by_id for key in ids]
+    assert closer_ids == [account("feng").id, account("liang").id, None]
 
 
 def test_closed_item_gets_no_account_from_answers_up_to_the_last_no(person):
@@ -65,7 +66,7 @@ def test_closed_item_gets_no_account_from_answers_up_to_the_last_no(person):
             answer_criticism(meeting, is_criticism=is_criticism, stamp=criticism_stamp(meeting), by=person(login))
         ids.append(meeting.id)
     migrate_again()
-    assert [loaded(key).sitting.items[0].closed_by_id for key in ids] == [None, account("feng").id]
+    assert [loaded(key).sitting.items[0].closed_by_id for key in ids] == [account("liang").id, account("feng").id]
 
 
 def test_visit_gets_its_account_unless_namesakes_have_planned_for_the_member(context):

@@ -12,18 +12,18 @@ down_revision = '0152'
 branch_labels = None
 depends_on = None
 
-# The log has the answers, but not the ticks. The writer's own answer never stands in her way.
-# A 没有 withdraws all answers before it.
+# The log has the answers, but not the ticks. A 没有 withdraws all answers before it.
+# Somebody else's answer counts before the writer's own, which she may withdraw.
 FIND_CLOSERS = """
 UPDATE agenda_item SET closed_by_id = (
     SELECT actor_id FROM meeting JOIN audit_entry ON ref_kind = 'meeting' AND ref_id = meeting.id
-    WHERE meeting.sitting_id = agenda_item.sitting_id AND act = 'meeting.criticism_answered' AND actor_id <> writer_id
+    WHERE meeting.sitting_id = agenda_item.sitting_id AND act = 'meeting.criticism_answered'
     AND seq > (
         SELECT COALESCE(MAX(seq), 0) FROM meeting JOIN audit_entry ON ref_kind = 'meeting' AND ref_id = meeting.id
         WHERE meeting.sitting_id = agenda_item.sitting_id AND act = 'meeting.criticism_answered'
         AND details LIKE '%"没有"%'
     )
-    ORDER BY seq DESC LIMIT 1
+    ORDER BY actor_id = writer_id, seq DESC LIMIT 1
 ) WHERE is_criticism
 """
 
