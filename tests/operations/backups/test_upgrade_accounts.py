@@ -1,5 +1,7 @@
 """Migrations 0150 and 0153: stored answers and visits get their account where the log is certain."""
 
+import re
+
 import pytest
 from flask_migrate import downgrade, upgrade
 from sqlalchemy import select
@@ -44,29 +46,24 @@ def test_answer_gets_its_account_and_only_a_no_is_asked_again(context):
     assert [OldWords(loaded(key)).awaits_answer for key in ids] == [False, True, False]
 
 
-def test_closed_item_gets_the_account_that_answered_and_its_writer_only_if_nobody_else_did(person):
+def test_closed_item_gets_the_account_of_a_standing_yes_and_the_writers_counts_last(person):
+    closers_by_answers = {
+        "feng有 liang有": "feng",
+        "liang有": "liang",
+        "feng有 feng没有": None,
+        "feng有 feng没有 liang有": "liang",
+        "liang没有 feng有": "feng",
+    }
     ids = []
-    for answers in ([("feng", True), ("liang", True)], [("liang", True)], [("feng", True), ("feng", False)]):
+    for answers in closers_by_answers:
         meeting = started(headings=["租金"])
         meeting.sitting.items[0].writer_id = account("liang").id
-        for login, is_criticism in answers:
-            answer_criticism(meeting, is_criticism=is_criticism, stamp=criticism_stamp(meeting), by=person(login))
+        for login, answer in re.findall("([a-z]+)(没?有)", answers):
+            answer_criticism(meeting, is_criticism=answer == "有", stamp=criticism_stamp(meeting), by=person(login))
         ids.append(meeting.id)
     migrate_again()
     closer_ids = [loaded(key).sitting.items[0].closed_by_id for key in ids]
-    assert closer_ids == [account("feng").id, account("liang").id, None]
-
-
-def test_closed_item_gets_no_account_from_answers_up_to_the_last_no(person):
-    ids = []
-    for answers in ([("feng", True), ("feng", False), ("liang", True)], [("liang", False), ("feng", True)]):
-        meeting = started(headings=["租金"])
-        meeting.sitting.items[0].writer_id = account("liang").id
-        for login, is_criticism in answers:
-            answer_criticism(meeting, is_criticism=is_criticism, stamp=criticism_stamp(meeting), by=person(login))
-        ids.append(meeting.id)
-    migrate_again()
-    assert [loaded(key).sitting.items[0].closed_by_id for key in ids] == [account("liang").id, account("feng").id]
+    assert closer_ids == [login and account(login).id for login in closers_by_answers.values()]
 
 
 def test_visit_gets_its_account_unless_namesakes_have_planned_for_the_member(context):
