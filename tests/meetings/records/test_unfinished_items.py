@@ -10,6 +10,7 @@ from tests.support.cast import unit
 from tests.support.days import ago
 from xiqiao.core.clock import now
 from xiqiao.meetings.models import MeetingState, Task
+from xiqiao.meetings.policy import has_criticism
 from xiqiao.meetings.records.corrections import change_facts, move_to_unit
 from xiqiao.meetings.records.creation import stored_outline
 
@@ -85,6 +86,21 @@ def test_void_record_does_not_use_up_a_title(context):
     left_unfinished("members")
     void(begun("members", 9), "重复")
     assert titles(begun("members")) == [TITLE]
+
+
+@pytest.mark.parametrize("inherited", ["title", "task"])
+@pytest.mark.parametrize(("ticks", "left"), [(0, ["自己的"]), (1, ["批评意见", "自己的"]), (2, ["自己的"])])
+def test_record_stays_closed_when_its_inherited_item_goes(context, inherited, ticks, left):
+    if inherited == "title":
+        left_unfinished("members")
+    else:
+        give_task(begun("members", 30), None, Task(text="补账", owner_name="何炳坤"))
+    meeting = begun("members", headings=["自己的"])
+    assert len(meeting.sitting.items) == 2
+    for item in meeting.sitting.items[:ticks]:
+        item.is_criticism = True
+    meeting = with_kinds(meeting, "training")
+    assert (titles(meeting), has_criticism(meeting)) == (left, ticks > 0)
 
 
 def test_empty_inherited_item_follows_a_correction_of_the_kinds(context):
