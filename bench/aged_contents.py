@@ -22,11 +22,11 @@ from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.core.clock import local, now, today
 from xiqiao.core.db import db
+from xiqiao.core.text.fingerprints import text_digest
 from xiqiao.files.disk import path_of
 from xiqiao.files.models import MADE_BY_PROGRAM, File
 from xiqiao.imports.importers import split_keys
 from xiqiao.meetings.models import AgendaItem, MeetingVersion, RecordFile, Sitting
-from xiqiao.meetings.records.snapshot import digest_of
 from xiqiao.operations.backups.databases import database_facts
 from xiqiao.operations.moving.rows import renew_statistics
 from xiqiao.operations.settings import BACKUPS_KEPT, settings
@@ -72,7 +72,7 @@ def _version(model: Any, minutes: str) -> dict[str, Any]:
     frozen["agenda"] = [{**frozen["agenda"][0], "text": minutes}]
     content = json.dumps(frozen, ensure_ascii=False)
     columns = {name: value for name, value in model.items() if name != "id"}
-    return {**columns, "content": content, "sha256": digest_of(content)}
+    return {**columns, "content": content, "sha256": text_digest(content)}
 
 
 def _add_photographs(meeting_ids: Sequence[int]) -> None:

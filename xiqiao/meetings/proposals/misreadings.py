@@ -1,4 +1,4 @@
-"""The recorder's confirmation that accepted differences are only misreadings, which papers do not mention."""
+"""Stores which warnings the recorder called parser errors. Printouts omit them."""
 
 from collections.abc import Iterable
 
