@@ -76,7 +76,7 @@ def recount_difference():
 
 
 def test_total_of_108_out_of_120_is_scaled_to_90_in_results_and_papers(lin, visitor, in_db):
-    begin(lin, in_db, TABLE_120, is_scaled="y")
+    begin(lin, in_db, TABLE_120, full_points="100")
     in_db(lambda: hand_in_points(*MARKS_108))
     lin.fill_in("/rounds/1", "/rounds/1/advance")
     lin.fill_in("/rounds/1", "/rounds/1/signing")
@@ -118,7 +118,7 @@ def test_changing_the_points_of_an_office_figure_rescales_the_judged_indicators(
 )
 def test_explicit_weights_do_not_change_when_indicator_points_are_edited(lin, in_db, weights, expected):
     rows = ([*HEAD, "权重"], *([f"指标{row}", "酌情给分", 10, Decimal(weight)] for row, weight in enumerate(weights)))
-    begin(lin, in_db, rows, is_scaled="y")
+    begin(lin, in_db, rows, full_points="100")
     lin.fill_in("/rounds/1/table", most_1="20")
     assert in_db(lambda: [line.exact_weight for line in loaded(1).rubric.indicators]) == [*map(Fraction, expected)]
     assert "按考评表里的权重相加" in lin.open("/rounds/1")
@@ -135,7 +135,7 @@ def migrate_again():
 @pytest.mark.both_engines
 @pytest.mark.parametrize(("had_results", "expected"), [(True, ["90.02", "89.99"]), (False, ["90.00", "90.00"])])
 def test_migration_keeps_rounded_weights_only_for_rounds_that_have_results(lin, in_db, had_results, expected):
-    begin(lin, in_db, TABLE_120, is_scaled="y")
+    begin(lin, in_db, TABLE_120, full_points="100")
     in_db(lambda: hand_in_points(*MARKS_108))
     if had_results:
         lin.fill_in("/rounds/1", "/rounds/1/advance")

@@ -16,14 +16,22 @@ from xiqiao.appraisal.panel.recusals import propose_recusals
 from xiqiao.appraisal.panel.team_plans import Exclusions, TeamPlan, propose_teams, village_of
 from xiqiao.appraisal.queries import absences_of, exclusion_reasons, judged_stations, recusals_of, teams_of
 from xiqiao.appraisal.results.ledger import ASIDE
+from xiqiao.appraisal.rounds.rules import RoundRules
+from xiqiao.appraisal.settings import TRIM_FROM
 from xiqiao.appraisal.sheets.queries import is_marked
 from xiqiao.appraisal.visits.actions import invite_panel_anew
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.rulebook.queries import in_force
 
 MARKED_TEXT = "已经有评委打分，分组不能再改。可以给缺评委的站点加派评委。"
+
+
+def full_team_size(rules: RoundRules) -> int:
+    """Return a team size that is enough for a trimmed mean. Three judges would leave only one total to count."""
+    return max(rules.trim_from, in_force(TRIM_FROM))
 
 
 def default_team_size(round_: Round) -> int:
@@ -32,7 +40,7 @@ def default_team_size(round_: Round) -> int:
     It is never below the minimum number of judges for a score.
     """
     rules = round_.rules
-    return max(rules.smallest_panel, min(rules.trim_from, len(round_.active_judges) // 2))
+    return max(rules.smallest_panel, min(full_team_size(rules), len(round_.active_judges) // 2))
 
 
 def stored_plan(round_: Round, stations: Sequence[Station]) -> TeamPlan:

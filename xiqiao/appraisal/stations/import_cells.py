@@ -10,7 +10,6 @@ from typing import Any
 from xiqiao.appraisal.rounds.rules import HIGHEST_STAR, ONE_TO_FIVE, STARS, UNRATED
 from xiqiao.appraisal.rubrics.entries import decimal_of
 from xiqiao.appraisal.rubrics.indicators import points_text
-from xiqiao.appraisal.rubrics.models import FULL_WEIGHT
 from xiqiao.core.text.characters import folded, plain_signs
 from xiqiao.imports.cells import readers as cells
 
@@ -40,12 +39,7 @@ STAR_HEADING = f"^([0-5{''.join(NUMERALS)}]颗?星级?|{'|'.join(NO_STAR)}){STAT
 def read_total(cell: Any) -> cells.Value:
     """Read a total self-score, written as 92, 92.5 or 92.5分."""
     text = folded(cells.text_of(cell)).removesuffix("分").strip()
-    if not text:
-        return None
-    points = decimal_of(text)
-    if points > FULL_WEIGHT:
-        raise ValueError(f"自评总分最多 {FULL_WEIGHT} 分。")
-    return points_text(points)
+    return points_text(decimal_of(text)) if text else None
 
 
 def read_year(cell: Any) -> cells.Value:
