@@ -4,12 +4,15 @@ A browser leaves up to six connections open after a page. waitress would keep th
 limit, accept nobody. It also looks at each of them in every turn of its loop.
 """
 
+import time
 from typing import Any
 
 from waitress.channel import HTTPChannel
 
 #: Idle connections that a process keeps. Opening one anew costs a browser one round trip.
 MOST_IDLE = 150
+#: Seconds after which a download that takes no byte is cut off. waitress would keep its thread for ever.
+STALLED_SECONDS = 120
 
 
 class Connection(HTTPChannel):  # type: ignore[misc]  # waitress has no types
@@ -21,6 +24,12 @@ class Connection(HTTPChannel):  # type: ignore[misc]  # waitress has no types
             for other in sorted(idle, key=lambda other: other.last_activity, reverse=True)[MOST_IDLE:]:
                 other.will_close = True
         super().__init__(server, *arguments, **keywords)
+
+    def writable(self) -> bool:
+        """Cut off a stalled download. waitress calls this in every turn of its loop."""
+        if self.requests and self.total_outbufs_len and time.time() - self.last_activity > STALLED_SECONDS:
+            self.handle_close()
+        return bool(super().writable())
 
     @property
     def is_idle(self) -> bool:
