@@ -46,7 +46,7 @@ def test_answer_gets_its_account_and_only_a_no_is_asked_again(context):
     assert [OldWords(loaded(key)).awaits_answer for key in ids] == [False, True, False]
 
 
-def test_closed_item_gets_the_account_of_a_standing_yes_and_the_writers_counts_last(person):
+def test_closed_record_gets_the_account_of_a_standing_yes_and_the_writers_counts_last(person):
     closers_by_answers = {
         "feng有 liang有": "feng",
         "liang有": "liang",
@@ -62,7 +62,7 @@ def test_closed_item_gets_the_account_of_a_standing_yes_and_the_writers_counts_l
             answer_criticism(meeting, is_criticism=answer == "有", stamp=criticism_stamp(meeting), by=person(login))
         ids.append(meeting.id)
     migrate_again()
-    closer_ids = [loaded(key).sitting.items[0].closed_by_id for key in ids]
+    closer_ids = [loaded(key).criticism_stated_by_id for key in ids]
     assert closer_ids == [login and account(login).id for login in closers_by_answers.values()]
 
 

@@ -1,0 +1,126 @@
+"""Each record of a joint meeting has its own answer on criticism, and the text is closed while any has 有.
+
+东一 (feng) and 东二 (deng) have their own accounts. The village (liang) looks after 东三 and 东四, and wrote the text.
+"""
+
+import re
+
+import pytest
+from flask_migrate import downgrade, upgrade
+from sqlalchemy import text
+
+from tests.meetings.editor.clerk import Clerk
+from tests.meetings.helpers import loaded, started
+from tests.meetings.ready import made_ready
+from tests.meetings.village import open_account
+from tests.members.people import enrol
+from tests.support.actions import confirm, void
+from tests.support.cast import person, unit
+from xiqiao.core.clock import now
+from xiqiao.core.db import db
+from xiqiao.core.exceptions import RuleBroken
+from xiqiao.meetings.models import CRITICISM, MINUTES
+from xiqiao.meetings.proposals.answers import answer_criticism
+from xiqiao.meetings.proposals.questions import criticism_stamp
+from xiqiao.meetings.records.items import write_item
+from xiqiao.operations.schema import MIGRATIONS
+from xiqiao.organisation.actions import create_unit
+from xiqiao.organisation.models import Unit, UnitKind
+
+
+def begin():
+    open_account("deng", "邓秀兰", "东二")
+    village = db.session.get_one(Unit, unit("东一").parent_id)
+    for name in ("东三", "东四"):
+        create_unit(UnitKind.COOPERATIVE_BRANCH, f"{name}党支部", name, village)
+        enrol(f"何{name}", short=name)
+    meeting = started("东一", "东二", "东三", "东四", headings=[MINUTES])
+    item = meeting.sitting.minutes
+    write_item(meeting, item, {"text": "租金迟了两个月才入账。"}, version=item.version, by=person("liang"), at=now())
+    for key in range(1, 5):
+        loaded(key).ask_again(CRITICISM)
+
+
+def press(presses):
+    """Give answers such as feng1有: the login, the record, the answer."""
+    for login, key, answer in re.findall(r"([a-z]+)(\d)(没?有)", presses):
+        meeting = loaded(int(key))
+        answer_criticism(meeting, is_criticism=answer == "有", stamp=criticism_stamp(meeting), by=person(login))
+
+
+def outcome():
+    """Return 有, 无 or 问 (still asked) for each record, and whether the text is closed."""
+    records = [loaded(key) for key in range(1, 5)]
+    answers = ("有" if each.states_criticism else "无" if each.has_answered(CRITICISM) else "问" for each in records)
+    return "".join(answers), records[0].sitting.minutes.is_criticism
+
+
+@pytest.mark.parametrize(
+    ("presses", "answers", "is_closed"),
+    [
+        ("liang3没有", "问问无无", False),
+        ("liang3有", "问问有有", True),
+        ("liang3有 liang4没有", "问问无无", False),
+        ("deng2没有", "问无问问", False),
+        ("feng1有 deng2没有", "有无问问", True),
+        ("feng1有 liang3没有", "有问无无", True),
+        ("feng1有 zhou2没有", "有无问问", True),
+        ("feng1有 zhou1没有", "无问问问", False),
+        ("feng1有 deng2没有 feng1没有", "无问问问", False),
+        ("feng1有 deng2有 feng1没有", "无有问问", True),
+        ("liang3没有 feng1有", "有问无无", True),
+        ("liang3有 zhou4有 liang3没有", "问问无有", True),
+    ],
+)
+def test_answer_counts_only_for_the_records_that_the_account_looks_after(context, presses, answers, is_closed):
+    begin()
+    press(presses)
+    assert outcome() == (answers, is_closed)
+
+
+def test_yes_is_withdrawn_only_by_its_giver_or_an_insider(context):
+    begin()
+    press("feng1有")
+    with pytest.raises(RuleBroken, match="东一的记录已经注明有批评意见"):
+        press("liang1没有")
+
+
+def test_giver_withdraws_her_yes_from_a_record_that_became_void(context):
+    begin()
+    press("liang3有")
+    void(loaded(4), "没有参加")
+    press("liang3没有")
+    assert outcome() == ("问问无问", False)
+
+
+def test_page_says_whose_yes_keeps_the_text_closed(visitor, in_db):
+    with in_db:
+        begin()
+        press("feng1有")
+    deng = Clerk(visitor("deng"), "/meetings/2/minutes")
+    assert "东一记为有批评意见" in deng.page
+    assert "没有 东一记为有，限本支部和党建办查看" in deng.press("没有", "criticism").page.words
+    assert "才入账" not in visitor("ji").open("/meetings/2")
+
+
+def migrate_shared_answer():
+    """Go back to one answer for all records, as 1.23.0 stored it, and upgrade."""
+    db.session.commit()
+    downgrade(str(MIGRATIONS), "0154")
+    db.session.execute(text("""UPDATE meeting SET answers = '["criticism"]' WHERE state = 'draft'"""))
+    db.session.commit()
+    upgrade(str(MIGRATIONS))
+
+
+@pytest.mark.both_engines
+def test_stored_yes_stands_against_a_neighbour_until_its_giver_withdraws_it(context):
+    begin()
+    press("deng2没有")
+    confirm(made_ready(loaded(2)))
+    press("feng1有")
+    migrate_shared_answer()
+    assert outcome() == ("有无有有", True)
+    press("zhou3没有")
+    assert outcome() == ("有无无有", True)
+    press("feng1没有")
+    assert outcome() == ("无无问问", False)
