@@ -18,6 +18,7 @@ from xiqiao.appraisal.rounds.stages import ORDER, Stage
 from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
 from xiqiao.appraisal.stars.queries import star_records
 from xiqiao.calendar.days.recurrence import Repeat, RepeatRule
+from xiqiao.calendar.events.halls import hall_ids_of
 from xiqiao.calendar.models import Event, EventChange, EventUnit
 from xiqiao.core.clock import now, start_of_day, today
 from xiqiao.core.dates import PartialDate
@@ -131,6 +132,9 @@ def test_copied_demo_series_has_the_same_events_as_a_planned_series(context, mon
     )
     _, planned, copied = (set(db.session.execute(rows.where(Event.unit_id == branch.id))) for branch in units)
     assert copied == planned != set()
+    events = select(Event.id, Event.unit_id, Event.day, Event.hall_id).where(Event.title == "季度学习")
+    rows = db.session.execute(events).all()
+    assert [row.hall_id for row in rows] == hall_ids_of(rows)
 
 
 def test_rejected_motion_of_the_large_demo_passes_the_check_of_its_text(context):

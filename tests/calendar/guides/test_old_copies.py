@@ -1,4 +1,4 @@
-"""Migration 0149: copies of a 月度指引 that release 1.22.0 wrote into events."""
+"""Migrations 0149 and 0156: copies of a 月度指引 that release 1.22.0 wrote into events."""
 
 from datetime import date
 
@@ -7,6 +7,7 @@ from flask_migrate import downgrade, upgrade
 from sqlalchemy import select, text
 
 from tests.calendar.helpers import published
+from xiqiao.audit.record import audit_log
 from xiqiao.calendar.guides.models import MonthlyGuide
 from xiqiao.calendar.models import Event, EventState
 from xiqiao.core.clock import now
@@ -20,25 +21,28 @@ EDITED = COPY.replace("交党费", "扫街")
 
 @pytest.mark.long
 @pytest.mark.both_engines
-def test_upgrade_removes_only_unedited_copies_from_party_days_that_are_not_held(context):
+def test_upgrade_removes_the_copied_lines_from_events_that_are_not_held(context):
     texts = {"topic": "学雷锋", "acts": "重温誓词\n\n交党费", "headings": "议事", "changed_by_name": ""}
     guide = MonthlyGuide(year=2031, month=5, published_at=now(), **texts)
-    withdrawn = MonthlyGuide(year=2031, month=6, topic="正在重写", changed_by_name="")
+    withdrawn = MonthlyGuide(year=2031, month=6, topic="正在重写", acts="新的\n重温誓词", changed_by_name="")
     db.session.add_all([guide, withdrawn])
     cases = {
         "alone": (MAY, guide, COPY, ("", False)),
         "amid own words": (MAY, guide, f"带水\n{COPY}\n带伞", ("带水\n带伞", False)),
         "deleted": (MAY, guide, "", ("", False)),
-        "of a withdrawn guide": (JUNE, withdrawn, COPY, (COPY, False)),
-        "edited": (MAY, guide, EDITED, (EDITED, True)),
+        "of a withdrawn guide": (JUNE, withdrawn, COPY, ("本月主题：学雷锋\n2. 交党费\n议程：\n1. 议事", False)),
+        "typed by the branch": (MAY, None, COPY, (COPY, False)),
+        "edited": (MAY, guide, f"交党费\n{EDITED}", ("交党费\n2. 扫街", False)),
         "held": (MAY, guide, COPY, (COPY, True)),
-        "lecture": (MAY, guide, COPY, (COPY, True)),
-        "moved to another month": (JUNE, guide, COPY, (COPY, True)),
+        "lecture": (MAY, guide, COPY, ("", False)),
+        "moved to another month": (JUNE, guide, COPY, ("", False)),
     }
     for title, (day, source, content, _) in cases.items():
         kind = "party_lecture" if title == "lecture" else "party_day"
         event = published("东一", day, title=title, content=content, kinds=[kind])
-        event.guide_id = source.id
+        if source:
+            event.guide_id = source.id
+            audit_log("guide.taken", by=None, about=event, guide=source.reference.title)
         event.state = EventState.HELD if title == "held" else event.state
     db.session.commit()
     db.session.close()

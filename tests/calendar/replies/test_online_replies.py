@@ -2,10 +2,12 @@
 
 import pytest
 
-from tests.calendar.helpers import card_path, loaded, published
+from tests.calendar.answers import answer
+from tests.calendar.helpers import card_path, edit, loaded, published
 from tests.support.cast import member
 from xiqiao.calendar.announcements.texts import event_text
 from xiqiao.calendar.feeds.events import as_card_event
+from xiqiao.calendar.models import Audience
 from xiqiao.calendar.replies.whereabouts import latest_replies
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -48,3 +50,28 @@ def test_event_without_an_online_way_takes_no_online_reply(visitor):
 
 def test_feed_of_a_card_says_how_to_join_online():
     assert "线上：腾讯会议 123456789" in as_card_event(published(online="腾讯会议 123456789")).description
+
+
+def replied_online(**more):
+    event = published(wants_reply=True, online="腾讯会议 123")
+    answer(event, "何炳坤", is_online=True, is_on_behalf=True, **more)
+    return event
+
+
+def test_card_says_that_the_clerks_card_entered_online(visitor):
+    event = replied_online(clerk_id=member("冯月好").id)
+    assert "代您回复了线上参加" in visitor().open(f"{card_path()}/events/{event.id}")
+
+
+def test_removed_online_way_asks_again_and_claims_no_move(visitor):
+    event = replied_online()
+    edit(event, online="")
+    words = visitor("feng").open(f"/calendar/events/{event.id}/replies").words
+    assert ("原来回复线上参加，要再回复" in words, "改期" in words, labels(event)) == (True, False, {})
+
+
+def test_online_reply_stays_without_a_seat_when_the_event_turns_to_sign_up(visitor):
+    event = replied_online()
+    edit(event, audience=Audience.OPEN)
+    assert "线上参加：何炳坤" in visitor("feng").open(f"/calendar/events/{event.id}/replies").words
+    assert "线上参加不用报名" in visitor().open(f"{card_path()}/events/{event.id}")

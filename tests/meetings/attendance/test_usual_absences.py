@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.calendar.helpers import published
+from tests.calendar.helpers import bring_home, published
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.helpers import begun
 from tests.meetings.helpers import committed, loaded, started
@@ -17,6 +17,11 @@ from xiqiao.meetings.workflow.actions import void
 from xiqiao.members.facts import FactKind
 
 USUAL = {"关树根": AbsenceReason.AGE, "罗耀祥": AbsenceReason.WORK_AWAY}
+
+
+@pytest.fixture(autouse=True)
+def nobody_away(in_db):
+    in_db(bring_home)
 
 
 def last_meeting(absent, days_ago=30, branch="东一", **more):
@@ -81,3 +86,13 @@ def test_members_registered_as_away_are_suggested_as_absent(visitor, in_db):
     labels = begun(visitor, "关树根因病请假。").tree.find_class("suggested")
     assert labels[-1].text_content() == "关树根 因病"
     assert "郭美玲 外出务工" in [label.text_content() for label in labels]
+
+
+def test_as_last_time_names_and_counts_a_member_who_has_gone_away_since(visitor, in_db):
+    with in_db:
+        last_meeting(USUAL)
+        enter(member("郭美玲"), FactKind.AWAY, str(ago(10)))
+    feng = begun(visitor)
+    assert "郭美玲" in feng.offers("attendance")[0]
+    feng.press("同上次：缺席 3 人")
+    assert in_db(lambda: absences(2)) == USUAL | {"郭美玲": AbsenceReason.WORK_AWAY}

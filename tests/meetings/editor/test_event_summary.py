@@ -1,73 +1,13 @@
 """The summary of a record that is begun from an event: its values, their sources, and the event's photographs."""
 
-import re
-from io import BytesIO
-
 import pytest
 
-from tests.calendar.answers import answer, excuse
+from tests.calendar.answers import excuse
 from tests.calendar.helpers import loaded as loaded_event
-from tests.calendar.helpers import publish_topic, published
-from tests.files.samples import photograph
+from tests.meetings.editor.clerk import Clerk
+from tests.meetings.editor.party_day import AWAY, ON_LEAVE, ONLINE, PAGE, SECRETARY, TO_SIGN, Day
 from tests.meetings.helpers import loaded
-from tests.support.cast import account, member
-from tests.support.days import ago
-from xiqiao.calendar.replies.arrivals import arrive
-from xiqiao.calendar.replies.participants import expected_people
-from xiqiao.core.clock import now
-
-PAGE = "/meetings/1/minutes"
-SECRETARY, AWAY, ONLINE, ON_LEAVE = "温家兴", "黄国权", "何炳坤", "李丽华"
-COLOURS = ("red", "green", "blue", "teal", "navy", "olive", "purple", "orange")
-
-
-class Day:
-    """Yesterday's party day of 东一, and its clerk. The day has an online member, one on leave, and one who is away."""
-
-    def __init__(self, visitor, in_db):
-        self.clerk, self.in_db = visitor("feng"), in_db
-        self.id = in_db(self._plan)
-        self.path = f"/calendar/events/{self.id}"
-
-    def _plan(self):
-        publish_topic(ago(1), "学雷锋")
-        event = published("东一", ago(1), wants_reply=True, place_words="祠堂", online="腾讯会议 123", own_topic="春耕")
-        excuse(event, ON_LEAVE, "住院", is_copied=True)
-        answer(event, ONLINE, is_online=True, is_on_behalf=True, is_copied=True)
-        return event.id
-
-    def tick_all(self, *missing):
-        def tick():
-            event = loaded_event(self.id)
-            came = (each for each in expected_people(event) if each.name not in (AWAY, ONLINE, ON_LEAVE, *missing))
-            arrive(event, *came, by=account("feng"), at=now())
-
-        self.in_db(tick)
-
-    def begin(self, text="一、学习全会公报。"):
-        self.clerk.post(f"/meetings/start/{self.id}", status=303)
-        self.clerk.fill_in(PAGE, "/meetings/1/items/1", **{"item1-text": text})
-
-    def summary(self, query=""):
-        page = self.clerk.open(PAGE + query)
-        return page.words.partition("先填好的")[2].partition("都对")[0] if 'id="stated"' in page else ""
-
-    def confirm(self, page=None, status=303, **values):
-        page = page or self.clerk.open(PAGE)
-        (action,) = (form["action"] for form in page.document.forms if form["fields"].get("question") == "stated")
-        rows = re.search(r'value="([^"]+)">都对', page.html)[1]
-        self.clerk.submit(page, action, status=status, value=rows, **values)
-
-    def add_photographs(self, *colours):
-        files = [(BytesIO(photograph(colour)), f"{colour}.jpg") for colour in colours]
-        self.clerk.post(f"{self.path}/photographs", status=303, photograph=files)
-
-    def marks(self, *names):
-        rows = self.in_db(lambda: {line.name: (line.presence, line.absence) for line in loaded(1).attendance})
-        return [tuple(value and value.label for value in rows[name]) for name in names]
-
-    def photographs(self):
-        return self.in_db(lambda: [each.file.name for each in loaded(1).files if each.is_photograph])
+from tests.support.cast import member
 
 
 @pytest.fixture
@@ -101,12 +41,11 @@ def test_pasted_text_comes_before_the_event_and_the_register(day, in_db):
     day.tick_all()
     day.begin(f"地点：村委会\n主持人：冯月好\n主题：防汛\n缺席：{AWAY}（因病）、{ONLINE}（因事）\n一、学习。")
     summary = day.summary()
-    for words in ("村委会 原文", "主持人 冯月好 原文", "防汛 原文"):
+    for words in ("村委会 线上： 腾讯会议 123 原文", "主持人 冯月好 原文", "防汛 原文"):
         assert words in summary
-    assert "腾讯会议" not in summary
     day.confirm()
     assert day.marks(ONLINE, AWAY) == [("缺席", "因事"), ("缺席", "因病")]
-    assert in_db(lambda: loaded(1).sitting.online) == ""
+    assert in_db(lambda: loaded(1).sitting.online) == "腾讯会议 123"
 
 
 @pytest.mark.parametrize("head", ["应到10人，实到10人。", "应到10人，实到5人。", "缺席：潘秀珍（因病）"])
@@ -150,21 +89,64 @@ def test_online_reply_after_a_tick_or_a_leave_is_proposed_instead_of_an_absence(
     assert day.marks(name) == [("线上", None)]
 
 
-def test_first_six_photographs_go_into_the_record(day):
-    day.add_photographs(*COLOURS)
+def test_leave_without_a_reason_reads_as_a_leave_until_a_reason_follows(day, in_db):
+    in_db(lambda: excuse(loaded_event(day.id), "潘秀珍", "", is_copied=True))
+    day.tick_all("潘秀珍", "罗耀祥")
     day.begin()
-    assert "这 6 张照片" in day.summary()
+    assert ("潘秀珍（请假）" in day.summary(), "罗耀祥（原因待选）" in day.summary()) == (True, True)
     day.confirm()
-    assert (day.photographs(), day.summary()) == ([f"{colour}.jpg" for colour in COLOURS[:6]], "")
+    editor = day.clerk.open(PAGE).words
+    assert ("潘秀珍（请假）" in editor, day.gaps()) == (True, ["罗耀祥"])
+    key = in_db(lambda: member("潘秀珍").id)
+    day.clerk.fill_in(f"{day.path}/replies", chosen=key, act="excused", reason="陪母亲住院")
+    assert day.note("潘秀珍") == "陪母亲住院"
 
 
-def test_declined_photographs_stay_out_and_a_later_one_brings_the_row_up_again(day):
-    day.add_photographs(*COLOURS[:7])
+def test_denied_leave_is_stored_as_unexcused_alone_and_pointed_out(day, in_db):
+    in_db(lambda: excuse(loaded_event(day.id), "潘秀珍", "", is_copied=True))
+    day.tick_all("潘秀珍")
     day.begin()
-    day.confirm(photographs=None)
-    assert (day.photographs(), day.summary()) == ([], "")
-    day.add_photographs("orange")
-    assert "这 1 张照片" in day.summary()
     day.confirm()
-    assert day.photographs() == ["orange.jpg"]
-    assert "不收入记录" not in day.clerk.open(day.path)
+    Clerk(day.clerk, PAGE).absent("潘秀珍", "未请假").press("保存", "attendance").press("都没有")
+    assert (day.marks("潘秀珍"), day.note("潘秀珍")) == ([("缺席", "未请假")], "")
+    assert "潘秀珍回复过请假，记的是未请假" in day.clerk.open(TO_SIGN).words
+
+
+@pytest.mark.parametrize(("is_unticked", "mark"), [(False, ("缺席", "外出务工")), (True, ("出席", None))])
+def test_away_member_is_ticked_as_absent_without_ticks_at_the_door(day, in_db, is_unticked, mark):
+    day.begin()
+    day.confirm()
+    clerk = Clerk(day.clerk, PAGE)
+    clerk.tree.get_element_by_id(f"m{in_db(lambda: member(AWAY).id)}").checked = not is_unticked
+    clerk.press("1 人" if is_unticked else "缺席 2 人，其余", "attendance")
+    assert day.marks(AWAY, ONLINE) == [mark, ("线上", None)]
+
+
+def test_later_theme_is_offered_once_beside_the_stored_one(day, in_db):
+    day.tick_all()
+    day.begin()
+    day.confirm()
+    Clerk(day.clerk, PAGE).press("都没有")
+    day.change_topic("慰问环卫工")
+    assert "学雷锋；慰问环卫工 记录里现在是：学雷锋；春耕" in day.summary()
+    assert "活动的主题和记录里的不一样" in day.clerk.open(TO_SIGN).words
+    day.confirm()
+    assert (day.topic(), day.summary()) == ("学雷锋；慰问环卫工", "")
+    assert "不一样" not in day.clerk.open(TO_SIGN).words
+
+
+@pytest.mark.parametrize(("question", "value", "topic"), [("subjects", "防汛", "防汛"), ("no_subject", "subjects", "")])
+def test_recorders_own_answer_on_the_theme_stays(day, question, value, topic):
+    day.begin()
+    day.clerk.post("/meetings/1/answers", status=303, question=question, value=value)
+    day.confirm()
+    assert day.topic() == topic
+    day.change_topic("慰问环卫工")
+    assert bool(day.summary()) == (not topic)
+
+
+def test_head_count_that_includes_an_away_member_takes_one_press_that_names_him(day):
+    day.begin(f"地点：祠堂\n应到10人，实到9人，{ON_LEAVE}因病请假。\n一、学习。")
+    assert f"其余 8 人到会（含登记了外出流动的{AWAY}）" in day.summary()
+    day.confirm()
+    assert day.marks(AWAY) == [("出席", None)]

@@ -15,7 +15,7 @@ from xiqiao.meetings.reading.head import (
     title_of,
 )
 from xiqiao.meetings.reading.text import Minutes, RollName
-from xiqiao.meetings.reading.unread import uncertain_counts, unread_absences
+from xiqiao.meetings.reading.unread import uncertain_counts, unread_absences, unread_presence
 from xiqiao.meetings.reading.votes import read_votes
 
 NAMES = ["罗耀祥", "梁小红", "何炳文", "关树根", "何棠", "麦明", "黄燕萍", "区志峰"]
@@ -246,3 +246,26 @@ def test_one_more_absentee_or_candidate_changes_the_result_or_ends_the_single_pr
     for read, text, longer_text in cases:
         assert read(text) is not None, text
         assert read(longer_text) != read(text), longer_text
+
+
+@pytest.mark.parametrize(
+    ("words", "is_understood"),
+    [
+        ("应到8人，实到8人，符合规定人数，会议有效", True),
+        ("参加人员：各党支部全体党员，应到8人，实到8人", True),
+        ("应到8人，实到7人，其中何棠因病请假", True),
+        ("应到8人，实到8人。其中预备党员1人。", True),
+        ("应到8人，实到8人，主持人：罗耀祥", True),
+        ("出席：罗耀祥（支部书记）、梁小红同志、何　棠、麦明", True),
+        ("应到8人，实到8人，其中何棠、麦明通过视频参会", False),
+        ("应到8人，实到8人（现场5人，腾讯会议3人）", False),
+        ("应到8人，实到8人。其中两人通过视频参会。", False),
+        ("应到8人，实到8人，两人通过视频参加主题党日", False),
+        ("应到8人，何棠请假，实到7人（2人连线）", False),
+        ("出席：罗耀祥、梁小红（视频）", False),
+        ("出席：罗耀祥、梁小红。其中梁小红在电话里听会。", False),
+    ],
+)
+def test_head_count_or_list_of_those_present_is_understood_whole_or_asked(words, is_understood):
+    text = f"地点：祠堂\n{words}\n一、观看视频。其中一段讲防汛。"
+    assert (unread_presence(head_of(text), NAMES, marks.sentences_in(text)) == []) == is_understood
