@@ -1,6 +1,7 @@
 """Rounds whose scoring has closed, and the actions that lead from there to 公示, 定级 and later changes."""
 
 import io
+import json
 from datetime import timedelta
 from decimal import Decimal
 
@@ -23,6 +24,7 @@ from tests.meetings.papers.helpers import words_of
 from tests.support.cast import person
 from tests.support.days import soon
 from tests.support.once import told_once
+from tests.tools.scripts import load_script
 from xiqiao.appraisal.models import Round, Station
 from xiqiao.appraisal.objections.actions import (
     ObjectionFacts,
@@ -34,6 +36,7 @@ from xiqiao.appraisal.objections.actions import (
 from xiqiao.appraisal.results.adjustments import make_adjustment
 from xiqiao.appraisal.results.computation import compute_results, recompute
 from xiqiao.appraisal.results.models import AdjustmentKind, Objection, ObjectionState
+from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decide_as_computed, decide_star
 from xiqiao.appraisal.rounds.actions import advance
 from xiqiao.appraisal.rounds.rules import RoundRules, Star
@@ -163,6 +166,13 @@ def summary_of(reader):
 def summary_rows(reader):
     """Return the header and the stations' rows of that sheet, without its footer."""
     return [row for row in summary_of(reader).values if row[1] is not None]
+
+
+def recount_difference() -> str | None:
+    """Return the first difference that `tools/recount.py` finds in the ledger of round 1."""
+    recount = load_script("recount")
+    lines = map(json.loads, valid_set(loaded(1)).ledger.splitlines())
+    return recount.first_difference(recount.Ledger(lines))
 
 
 def recomputed(round_id: int = 1) -> None:

@@ -14,6 +14,7 @@ from tests.appraisal.rounds.helpers import (
     moved_to,
     office,
     rubric_made,
+    scale,
     scoring,
     submitted,
 )
@@ -131,6 +132,13 @@ class TestTheSheetOfAStation:
         words = visitor("feng").open("/stations/4/star").words
         assert "志愿服务 4 26 / 30 1 站点标识" in words
         assert "19 / 20 上次 20" in words
+        assert "上次满分" not in words
+
+    def test_comparison_with_the_previous_round_names_a_different_scale(self, in_db, visitor):
+        in_db(concluded)
+        lines = [replace(line, scale=scale(40, step=0.5)) if line.number == "3" else line for line in LINES]
+        in_db(lambda: rated_with_losses(rubric=rubric_made(*lines, name="新表"), **NEXT_YEAR))
+        assert "上次满分 100 分，这次满分 110 分。" in visitor("feng").open("/stations/4/star").words
 
 
 def add_place(name, kind, owner, star):

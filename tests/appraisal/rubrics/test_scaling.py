@@ -1,6 +1,5 @@
 """A scaled table is computed from its points in exact fractions. Weights that the office typed stay its own."""
 
-import json
 import re
 from decimal import Decimal
 from fractions import Fraction
@@ -12,12 +11,10 @@ from sqlalchemy import update
 from sqlalchemy.exc import DBAPIError
 
 from tests.appraisal.office_figures.helpers import begin, paste
-from tests.appraisal.results.helpers import recomputed
+from tests.appraisal.results.helpers import recomputed, recount_difference
 from tests.appraisal.rounds.helpers import RULES, loaded, scale
 from tests.appraisal.short import chosen, hand_in_points, scores
 from tests.meetings.papers.helpers import words_of
-from tests.tools.scripts import load_script
-from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.scoring import total_of
 from xiqiao.appraisal.rubrics.draft_lines import DraftLine
 from xiqiao.appraisal.rubrics.indicators import Gathering, IndicatorKind
@@ -26,7 +23,6 @@ from xiqiao.appraisal.rubrics.versions import new_indicator, scaled_around_offic
 from xiqiao.appraisal.rules_in_words import rule_sections
 from xiqiao.core.db import db
 
-recount = load_script("recount")
 HEAD = ["考核内容", "评分标准", "分值"]
 POINTS_120 = [10] * 4 + [5] * 16
 TABLE_120 = (HEAD, *([f"指标{number}", "酌情给分", most] for number, most in enumerate(POINTS_120)))
@@ -68,11 +64,6 @@ def test_scaled_total_matches_the_printed_formula_for_rubrics_of_80_to_150_point
         expected = (sum(marks.values()) - unscaled_points) * factor + unscaled_points
         assert total_of([*map(item_of, indicators)], marks, frozenset()) == expected, lines
         assert sum(line.weight for line in indicators) == 100
-
-
-def recount_difference():
-    lines = map(json.loads, valid_set(loaded(1)).ledger.splitlines())
-    return recount.first_difference(recount.Ledger(lines))
 
 
 def test_total_of_108_out_of_120_is_scaled_to_90_in_results_and_papers(lin, visitor, in_db):

@@ -1,13 +1,14 @@
 """申报 from a workbook: applications come in, wait for the village, and are rolled back."""
 
 import re
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
 import pytest
 
 from tests.appraisal.applications import applying, whole
-from tests.appraisal.rounds.helpers import office, opened, place_of, refused, scoring
+from tests.appraisal.rounds.helpers import LINES, office, opened, place_of, refused, rubric_made, scale, scoring
 from tests.imports.books import book
 from tests.imports.staged import reasons, staged_rows, taken_in
 from tests.support.batches import actions, confirmed, rolled_back
@@ -94,4 +95,11 @@ class TestImporting:
         batch = take_in(["没有的站"], ["旧址"], ["东一服务站", "东二"], ["听音湖广场", "西樵镇"])
         assert re.search("(没有这个站点.*){3}没有评其他场所的一轮", reasons(batch))
         batch = take_in(*(["东一服务站", "东一", total] for total in ("101", "很好", "1e2", "-1")))
-        assert actions(batch) == [Action.ERROR] * 4
+        assert actions(batch) == [Action.CONFLICT, *[Action.ERROR] * 3]
+        assert "自评总分最多 100 分" in reasons(batch)
+
+    def test_total_may_reach_the_full_points_of_its_round(self, take_in):
+        opened(rubric=rubric_made(replace(LINES[0], scale=scale(30, per=0.5)), *LINES[1:]))
+        batch = take_in(["东一服务站", "东一", "110"], ["西一服务站", "西一", "110.5"])
+        assert actions(batch) == [Action.NEW, Action.CONFLICT]
+        assert "自评总分最多 110 分" in reasons(batch)
