@@ -140,5 +140,5 @@ def test_notice_of_a_new_place_alone_says_that_replies_still_count(context):
     event, is_said = published(wants_reply=True), []
     for change in (relocate, move):
         change(event)
-        is_said.append("已经回复的不用再回复" in event_text(event))
+        is_said.append("已经回复参加或请假的不用再回复" in event_text(event))
     assert is_said == [True, False]

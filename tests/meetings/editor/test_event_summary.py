@@ -113,12 +113,10 @@ def test_denied_leave_is_stored_as_unexcused_alone_and_pointed_out(day, in_db):
 
 
 @pytest.mark.parametrize(("is_unticked", "mark"), [(False, ("缺席", "外出务工")), (True, ("出席", None))])
-def test_away_member_is_ticked_as_absent_without_ticks_at_the_door(day, in_db, is_unticked, mark):
+def test_away_member_is_ticked_as_absent_without_ticks_at_the_door(day, is_unticked, mark):
     day.begin()
     day.confirm()
-    clerk = Clerk(day.clerk, PAGE)
-    clerk.tree.get_element_by_id(f"m{in_db(lambda: member(AWAY).id)}").checked = not is_unticked
-    clerk.press("1 人" if is_unticked else "缺席 2 人，其余", "attendance")
+    Clerk(day.clerk, PAGE).press("1 人" if is_unticked else "缺席 2 人，其余", "attendance")
     assert day.marks(AWAY, ONLINE) == [mark, ("线上", None)]
 
 
