@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.calendar.helpers import bring_home
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import type_chinese
 from tests.journeys.quick_taps import comes_to_rest, opened, questions
@@ -82,6 +83,7 @@ def test_saving_attendance_leaves_no_draft_even_if_the_suggestions_change(walker
         next(line for line in earlier.attendance if line.absence).absence = AbsenceReason.WORK_AWAY
         confirm(earlier)
         committed(earlier)
+        bring_home()
         meeting_id = started("东一", day=ago(1)).id
     feng = walker("feng").open(f"/meetings/{meeting_id}/minutes")
     feng.sees("同上次")

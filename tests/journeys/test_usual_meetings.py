@@ -74,10 +74,10 @@ def test_a_meeting_with_an_absence_a_vote_and_a_task_is_recorded_on_one_page(wal
     feng.waits_for(feng.page.locator("#ask-place.done"))
     answer(feng, "ask-chair", "温家兴")
     answer(feng, "ask-recorder", "冯月好")
-    feng.press("1 人")
+    feng.press("2 人")  # with the member who is away
     main.locator("#attendance").get_by_text("关树根", exact=True).click()
     main.get_by_role("group", name="关树根：").get_by_text("因病", exact=True).click()
-    feng.sees("应到 10 人，实到 9 人，缺席 1 人")
+    feng.sees("应到 10 人，实到 8 人，缺席 2 人")
     type_over(feng.page.locator("#items textarea[name$=text]:visible"), "讨论麦小苗转正。")
     expect(feng.page.locator("#items .saved")).to_be_visible()
 
@@ -154,7 +154,7 @@ def test_recording_a_simple_meeting_takes_seven_clicks_and_no_typing(walker):
     feng.step("questions")
     feng.press("都对，记入这 3 项")
     feng.waits_for(feng.page.locator("#ask-place.done"))
-    answer(feng, "attendance", "0 人")
+    answer(feng, "attendance", "1 人")
     answer(feng, "voting", "都没有")
     feng.step("ready")
     feng.press("提交主持人确认")

@@ -56,3 +56,26 @@ def party_day_and_its_record(stage):
     assert not [
         word for page in pages for word in ("线上参加", "外出", stage.text_of("recorded-leave.reason")) if word in page
     ]
+
+
+def photographs_of_criticism(stage):
+    """Caption a public photograph at a 组织生活会, and one at a party day whose record then answers 有."""
+    for name, kind in (("life-meeting", "life_meeting"), ("criticised-day", "party_day")):
+        with stage.app.app_context():
+            event = published(day=ago(6), kinds=(kind,))
+            event_id, public_page = event.id, f"/p/{event.uid}"
+            db.session.commit()
+        path = stage.watch(f"/calendar/events/{event_id}")
+        stage.press("feng", f"{path}/photographs", photograph=(BytesIO(photograph("maroon")), "现场.jpg"))
+        prefix = f"p{stage.id_of(EventPhotograph, event_id=event_id)}"
+        marker = f"{name}-photograph.caption"
+        stage.send(
+            "feng",
+            f"{path}/photographs/edit",
+            **{f"{prefix}-caption": stage.marker(marker), f"{prefix}-may_go_out": "y"},
+        )
+        if kind == "party_day":
+            editor = stage.watch(stage.visitor("feng").post(f"/meetings/start/{event_id}", status=303).location)
+            stage.press("feng", editor.replace("/minutes", "/answers"), question="criticism", value="yes")
+        stage.assert_shown("feng", path, marker)
+        assert marker not in stage.names_in(Visitor(stage.app).open(public_page).html)
