@@ -1,9 +1,12 @@
 """Private words that corrections remove from final records in roundabout ways. The clerk closes each of them."""
 
+from tests.calendar.helpers import edit, published
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import page_called
 from tests.readers.scene_records import begin, maker_for
+from tests.support.days import ago
+from xiqiao.calendar.events.actions import mark_held
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.attachments.actions import add_photographs, save_captions
@@ -18,6 +21,8 @@ def play(stage):
     deletion_after_submission(stage)
     caption(stage)
     task(stage)
+    facts(stage)
+    held_event(stage)
 
 
 def reopened(stage, days_ago, text="学习了文件。", add=lambda meeting, by: None):
@@ -87,3 +92,26 @@ def task(stage):
         correct_task(given, corrected, version=given.version, by=maker_for("feng").recorder)
         db.session.commit()
     close_and_sign(stage, key)
+
+
+def facts(stage):
+    markers = stage.marked("closed-facts", "title", "place", "online", "observers")
+
+    def add(meeting, by):
+        for name, text in markers.items():
+            setattr(meeting.sitting, name, text)
+        db.session.flush()
+
+    key = reopened(stage, 26, add=add)
+    stage.send("feng", f"/meetings/{key}/minutes", title="党员大会", place="祠堂", online="", observers="")
+    close_and_sign(stage, key)
+
+
+def held_event(stage):
+    with stage.app.app_context():
+        event = published("东一", ago(27), kinds=())
+        edit(event, **stage.marked("corrected-event", "title", "place_words"))
+        mark_held(event, by=maker_for("feng").recorder, at=now())
+        path = f"/calendar/events/{event.id}/correction"
+        db.session.commit()
+    stage.send("feng", path, title="慰问党员", place_words="祠堂")
