@@ -63,7 +63,7 @@ def test_yearbook_does_not_depend_on_the_order_of_entry(context):
 def test_yearbook_has_scaled_photographs_and_file_names_but_nothing_restricted(visitor, in_db):
     in_db(lambda: [with_files("植树", "party_day"), with_files("互评", "life_meeting")])
     zhou = visitor("zhou")
-    (link,) = links_on(zhou.open(f"/meetings/books/1?year={YEAR}"), "/meetings/books/4/book")
+    (link,) = links_on(zhou.open(f"/meetings/books/4?year={YEAR}"), "/meetings/books/4/book.docx")
     content = zhou.open(link).response.data
     page = zhou.open(link.replace(".docx", ""))
     for text in (words_of(content), page.html):
