@@ -141,8 +141,9 @@ def test_items_of_life_and_review_meetings_are_criticism_by_default(visitor, beg
 def test_criticism_is_printed_only_in_the_full_record_for_authorised_readers(visitor, hold, in_db):
     key = hold(criticised)
     in_db(lambda: confirm(loaded(key)))
-    assert "不写入本件" in visitor("zhou").post("/meetings/many", act="print", chosen=key), "it passes them on"
-    assert "先修屋顶" in visitor("feng").post("/meetings/many", act="print", chosen=key)
+    for reader in map(visitor, ("zhou", "feng")):
+        assert "不写入本件" in reader.post("/meetings/many", act="print", chosen=key)
+        assert "先修屋顶" in reader.post("/meetings/many", act="print", chosen=key, criticism="y")
     office_print = visitor("zhou").open(f"/meetings/{key}/documents/print")
     assert ("先修屋顶" in office_print, "会印出批评意见" in office_print) == (True, True)
     assert "会印出批评意见" not in visitor("feng").open(f"/meetings/{key}/documents/print")

@@ -37,7 +37,7 @@ def test_sixth_absence_shows_only_once_its_joint_meeting_is_signed(run, in_db, v
         rows = Clerk(visitor("su"), "/lists/long-absences").tree.xpath("//tbody/tr")
         return {words_of(row[0]): [words_of(cell) for cell in row[2:8]] for row in rows}
 
-    unsigned = {name: [*["缺席"] * 5, "5日另有记录"] for name in ("谭玉珍", "霍少芬")}
+    unsigned = {"谭玉珍": [*["缺席"] * 5, "5日缺席（未定稿）"], "霍少芬": [*["缺席"] * 5, "5日到会（未定稿）"]}
     signed = {"谭玉珍": ["缺席"] * 6}
 
     for month in range(6, 11):
