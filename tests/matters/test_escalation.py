@@ -17,19 +17,22 @@ from tests.matters.telling import (
     proposed,
     rated,
     receipt_url,
+    refusal,
     reported,
     taken_up_again,
     undone,
 )
 from tests.outreach.telling import heard
-from tests.support.cast import unit
+from tests.support.cast import person, unit
 from tests.support.days import ago
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.matters.figures import answered_in_time
 from xiqiao.matters.models import MatterOrigin, MatterState
+from xiqiao.matters.projects.actions import linked_matter
 from xiqiao.matters.reports.forgetting import reports_ended_by
 from xiqiao.matters.reports.joining import separate
+from xiqiao.matters.workflow.escalation import choose_all_projects
 from xiqiao.outreach.queries import matters_of
 
 TITLES = ("水沟盖板断裂", "码头台阶塌陷", "幼儿园缺围栏", "塘基冒水")
@@ -137,3 +140,50 @@ def test_timeline_ticks_no_closing_step_of_a_report_that_ends_with_its_project(v
     assert ("<strong>回访</strong>" in page, "<strong>办结</strong>" in page) == (True, False)
     in_db(lambda: finished(load(project_id)))
     assert "✓ 已办结" in clerk.open(f"/matters/{report_id}")
+
+
+def test_proposal_reopens_a_dropped_report_which_then_ends_with_its_project(context):
+    matter = dropped(report("想建篮球场"))
+    project = proposed(matter)
+    assert load(matter.id).is_open
+    assert "请照常答复" in refusal(dropped, load(matter.id))
+    finished(project)
+    assert (closed(matter).state, load(matter.id).project_id) == (MatterState.DONE, project.id)
+
+
+def test_reopened_project_reopens_the_report_that_was_dropped_after_its_refusal(context):
+    matter = report("想建篮球场")
+    project = dropped(proposed(matter))
+    assert dropped(load(matter.id)).state is MatterState.DROPPED
+    taken_up_again(load(project.id))
+    assert (load(matter.id).state, load(matter.id).project_id) == (MatterState.OPEN, project.id)
+
+
+def test_refusal_finishes_nothing_and_the_report_can_be_proposed_again(visitor, in_db):
+    with in_db:
+        key = closed(report("想建篮球场")).id
+        dropped(proposed(load(key)))
+        assert load(key).state is MatterState.ESCALATED
+    assert "/proposal" in visitor("wen").open(f"/matters/{key}")
+    with in_db:
+        finished(proposed(load(key)))
+        assert load(key).state is MatterState.DONE
+
+
+def test_reopening_unlinks_a_refused_project_for_good_unless_it_is_undone(context):
+    matter = closed(report("想建篮球场"))
+    project = dropped(proposed(matter))
+    undone(taken_up_again(load(matter.id)))
+    assert (load(matter.id).state, load(matter.id).project_id) == (MatterState.ESCALATED, project.id)
+    taken_up_again(load(matter.id))
+    assert (closed(matter).state, linked_matter(load(matter.id), person("lin"))) == (MatterState.DONE, None)
+    taken_up_again(load(project.id))
+    choose_all_projects(now())
+    assert (load(matter.id).state, load(matter.id).project_id) == (MatterState.DONE, None)
+
+
+def test_reopening_keeps_a_project_that_goes_on(context):
+    matter = closed(report("想建篮球场"))
+    project = proposed(matter)
+    taken_up_again(load(matter.id))
+    assert (closed(matter).state, load(matter.id).project_id) == (MatterState.ESCALATED, project.id)
