@@ -109,7 +109,7 @@ def facts(stage):
 
 def held_event(stage):
     with stage.app.app_context():
-        event = published("东一", ago(27), kinds=())
+        event = published("东一", ago(27), kinds=("members_meeting",))
         edit(event, **stage.marked("corrected-event", "title", "place_words"))
         mark_held(event, by=maker_for("feng").recorder, at=now())
         path = f"/calendar/events/{event.id}/correction"

@@ -61,7 +61,7 @@ def test_question_links_to_an_open_text_that_still_has_the_words(visitor, in_db,
     in_db(lambda: correct_record(text=f"地点：{text}", is_criticism=is_criticism))
     clerk = Clerk(visitor("feng"), CHECK)
     assert "原来的话" in clerk.open_questions
-    sentence = "删去的“吸毒的陈伯”、“吸毒的”还在原文里，点“是”以后别人也看得到。"
+    sentence = "删去的“吸毒的陈伯”还在原文里，点“是”以后别人也看得到。"
     assert leftovers(clerk) == [(sentence, "/meetings/1/minutes?change=text#agenda")] * count
 
 

@@ -26,6 +26,7 @@ def removed_words(old: str, new: str) -> Iterator[str]:
 
 
 def words_left_in(texts: Iterable[str], removed: Iterable[str]) -> list[str]:
-    """Return the removed words that one of the texts has."""
+    """Return the removed words that one of the texts has, without those that are part of longer ones."""
     clauses = " ".join(clause for text in texts for clause in _clauses(text))
-    return [words for words in dict.fromkeys(removed) if words in clauses]
+    left = [words for words in dict.fromkeys(removed) if words in clauses]
+    return [words for words in left if not any(words in other for other in left if other != words)]
