@@ -23,6 +23,7 @@ from xiqiao.files.store import store_content
 from xiqiao.jobs.models import Job, JobState, MessageState, Outbox
 from xiqiao.jobs.queue import queue_job
 from xiqiao.jobs.settings import MOST_ATTEMPTS
+from xiqiao.jobs.time_limit import OutOfTime
 from xiqiao.jobs.worker import run_next_job
 from xiqiao.operations import nightly as night
 from xiqiao.operations.backups.actions import create_backup, list_backups
@@ -112,6 +113,15 @@ def test_nightly_job_is_scheduled_again_after_a_run_used_up_its_attempts(context
     due_now()
     assert run_next_job()
     assert len(list_backups()) == 1
+
+
+def test_night_that_runs_out_of_time_sends_its_alarm_and_is_not_retried(context, monkeypatch):
+    monkeypatch.setattr(night, "create_backup", Mock(side_effect=OutOfTime))
+    ensure_nightly()
+    due_now()
+    assert run_next_job()
+    assert db.session.scalars(select(Outbox.once)).all() == [f"night:{today()}"]
+    assert [job.due_at for job in waiting()] == [next_night(now())]
 
 
 def errors_of_a_night() -> list[str]:
