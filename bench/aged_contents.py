@@ -1,12 +1,11 @@
-"""The bulk of an aged town (`bench.ageing`): texts, photographs, rounds and backups.
+"""The bulk of an aged town (`bench.ageing`): texts, photographs and rounds.
 
-Photographs are stand-ins of 1 KB, and an earlier backup is only its manifest. Memory depends on their number alone.
+Photographs are stand-ins of 1 KB: memory depends on their number alone. There are no earlier backups.
 """
 
 import hashlib
 import json
 from collections.abc import Sequence
-from datetime import timedelta
 from io import BytesIO
 from random import Random
 from typing import Any
@@ -20,16 +19,14 @@ from bench.data import name_of
 from tests.support.cast import account
 from xiqiao.appraisal.models import Round
 from xiqiao.appraisal.rounds.stages import Stage
-from xiqiao.core.clock import local, now, today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.text.fingerprints import text_digest
 from xiqiao.files.disk import path_of
 from xiqiao.files.models import MADE_BY_PROGRAM, File
 from xiqiao.imports.importers import split_keys
 from xiqiao.meetings.models import AgendaItem, MeetingVersion, RecordFile, Sitting
-from xiqiao.operations.backups.databases import database_facts
 from xiqiao.operations.moving.rows import renew_statistics
-from xiqiao.operations.settings import BACKUPS_KEPT, settings
 
 CHARACTERS, DIFFERENT_TEXTS = 1500, 307
 #: One record in this many has two photographs, each with a thumbnail.
@@ -111,17 +108,3 @@ def _add_rounds(years: int) -> None:
         title = f"{year}年度评定"
         rounds.hold(rounds.Size(title, STATIONS, INDICATORS), panel, places)
         db.session.execute(update(Round).where(Round.title == title).values(year=year, stage=Stage.DECIDED))
-
-
-def add_earlier_backups() -> None:
-    """Write a manifest for each of the last thirty nights, with all of today's attachments."""
-    entries = {
-        f"files/{path.parent.name}/{path.name}": {"sha256": path.name, "octets": PHOTOGRAPH_OCTETS}
-        for path in sorted(settings().files_folder.glob("??/*"))
-    }
-    facts = {"engine": db.engine.name, **database_facts(db.session.connection()), "contents": entries}
-    for days in range(1, BACKUPS_KEPT + 1):
-        made_at = now() - timedelta(days=days)
-        folder = settings().backups / f"{local(made_at):%Y-%m-%d-%H%M%S}"
-        folder.mkdir(parents=True)
-        (folder / "manifest.json").write_text(json.dumps({"made_at": made_at.isoformat(), **facts}, indent=1), "utf-8")

@@ -6,8 +6,10 @@ from datetime import date
 from sqlalchemy import func, select
 
 from bench.bulk import add
+from tests.support.cast import member
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.accounts.models import Account, Grant
+from xiqiao.core.app import Intranet
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role
@@ -61,3 +63,10 @@ def new_cards(count: int) -> list[str]:
     paths = [f"/c/{issue_card(member, by=office, at=now()).code}" for member in members]
     db.session.commit()
     return paths
+
+
+def change_member(app: Intranet) -> None:
+    """Give a member another phone number, which outdates whatever was cached from the register."""
+    with app.app_context():
+        member("何炳坤").phone = f"139{secrets.randbelow(10**8):08}"
+        db.session.commit()
