@@ -7,7 +7,7 @@ from docx import Document
 from playwright.sync_api import expect
 from sqlalchemy import select, update
 
-from tests.calendar.helpers import published
+from tests.calendar.helpers import bring_home, published
 from tests.journeys.browser_user import PHONE
 from tests.journeys.hands import noisy_photograph, tab_to, type_over
 from tests.meetings.editor.clerk import minutes
@@ -54,7 +54,10 @@ def test_attendance_is_marked_with_one_key_for_each_person(walker, house):
     assert house.ask(select(Attendance.absence).where(Attendance.presence == Presence.ABSENT)) == [AbsenceReason.DUTY]
 
 
-def test_a_meeting_with_an_absence_a_vote_and_a_task_is_recorded_on_one_page(walker):
+def test_a_meeting_with_an_absence_a_vote_and_a_task_is_recorded_on_one_page(walker, house):
+    with house.app.app_context():
+        bring_home()
+        db.session.commit()
     feng = walker("feng").open("/meetings/new?unit=4")
     main = feng.page.locator("#main")
     main.get_by_text("支部党员大会", exact=True).click()
@@ -74,10 +77,10 @@ def test_a_meeting_with_an_absence_a_vote_and_a_task_is_recorded_on_one_page(wal
     feng.waits_for(feng.page.locator("#ask-place.done"))
     answer(feng, "ask-chair", "温家兴")
     answer(feng, "ask-recorder", "冯月好")
-    feng.press("2 人")  # with the member who is away
+    feng.press("1 人")
     main.locator("#attendance").get_by_text("关树根", exact=True).click()
     main.get_by_role("group", name="关树根：").get_by_text("因病", exact=True).click()
-    feng.sees("应到 10 人，实到 8 人，缺席 2 人")
+    feng.sees("应到 10 人，实到 9 人，缺席 1 人")
     type_over(feng.page.locator("#items textarea[name$=text]:visible"), "讨论麦小苗转正。")
     expect(feng.page.locator("#items .saved")).to_be_visible()
 
