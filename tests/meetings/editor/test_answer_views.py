@@ -33,7 +33,7 @@ def test_recording_a_planned_event_takes_five_clicks(visitor, in_db):
     feng = Clerk(visitor("feng"), f"/calendar/events/{event}").press("开始记录")
     assert all(words in feng.page.words for words in ("祠堂 活动安排的地点", "温家兴 书记"))
     feng.visitor.fill_in(PAGE, "/meetings/1/items/1", **{"item1-text": "商量修路。"})
-    feng.open(PAGE).press("都对").press("0 人").press("都没有").press("提交主持人确认")
+    feng.open(PAGE).press("都对").press("1 人").press("都没有").press("提交主持人确认")
     assert ("待主持人确认" in feng.page, feng.clicks) == (True, 5)
 
 
@@ -44,11 +44,11 @@ def test_meeting_times_are_optional_but_an_end_time_needs_a_start_time(visitor, 
 
 
 def test_absent_count_must_match_the_ticked_members(visitor, in_db):
-    feng = begun(visitor).absent("关树根", "因病").press("2 人")
-    assert "现在勾选了 1 人缺席" in feng.page
+    feng = begun(visitor).absent("关树根", "因病").press("3 人")
+    assert "现在勾选了 2 人缺席" in feng.page
     assert in_db(lambda: {line.presence for line in loaded(1).attendance}) == {None}
-    feng.press("缺席 1 人，其余 9 人到会")
-    assert "应到 10 人，实到 9 人，缺席 1 人" in feng.page
+    feng.press("缺席 2 人，其余 8 人到会")
+    assert "应到 10 人，实到 8 人，缺席 2 人" in feng.page
 
 
 def test_text_with_new_criticism_is_restricted_until_the_recorder_reviews_it(visitor):

@@ -94,12 +94,10 @@ def test_leave_without_a_reason_reads_as_a_leave_until_a_reason_follows(day, in_
     day.tick_all("潘秀珍", "罗耀祥")
     day.begin()
     assert ("潘秀珍（请假）" in day.summary(), "罗耀祥（原因待选）" in day.summary()) == (True, True)
-    day.confirm()
-    editor = day.clerk.open(PAGE).words
-    assert ("潘秀珍（请假）" in editor, day.gaps()) == (True, ["罗耀祥"])
     key = in_db(lambda: member("潘秀珍").id)
-    day.clerk.fill_in(f"{day.path}/replies", chosen=key, act="excused", reason="陪母亲住院")
-    assert day.note("潘秀珍") == "陪母亲住院"
+    day.clerk.fill_in(f"{day.path}/replies", f"{day.path}/leave", member_id=key, reason="陪母亲住院")
+    day.confirm()
+    assert (day.note("潘秀珍"), day.gaps()) == ("陪母亲住院", ["罗耀祥"])
 
 
 def test_denied_leave_is_stored_as_unexcused_alone_and_pointed_out(day, in_db):
