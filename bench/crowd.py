@@ -6,7 +6,7 @@ from datetime import date
 from sqlalchemy import func, select
 
 from bench.bulk import add
-from tests.support.cast import member
+from tests.support import cast
 from xiqiao.accounts.cards.actions import issue_card
 from xiqiao.accounts.models import Account, Grant
 from xiqiao.core.app import Intranet
@@ -68,5 +68,5 @@ def new_cards(count: int) -> list[str]:
 def change_member(app: Intranet) -> None:
     """Give a member another phone number, which outdates whatever was cached from the register."""
     with app.app_context():
-        member("何炳坤").phone = f"139{secrets.randbelow(10**8):08}"
+        cast.member("何炳坤").phone = f"139{secrets.randbelow(10**8):08}"
         db.session.commit()
