@@ -1,6 +1,6 @@
 """Participants of a 功能型 branch and hosted members on the lists of events, and who reads their replies."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 import pytest
 
@@ -176,6 +176,6 @@ def test_guest_branch_reads_no_leave_of_another_guests_participant(visitor):
 
 def test_sign_in_sheet_tells_namesakes_apart_without_their_month_of_birth(visitor):
     for year in (1960, 1990):
-        enrol("张伟", short="东一", birth_month=date(year, 5, 1))
+        enrol("张伟", short="东一", birth=f"{year}-05-01")
     words = visitor("feng").open(f"/calendar/events/{published().id}/sign-in-sheet").words
     assert ("张伟（年长）" in words, "张伟（年轻）" in words, "1960" in words) == (True, True, False)
