@@ -6,11 +6,11 @@ from tests.calendar import helpers as calendar
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import ready
-from tests.meetings.workflow.test_old_words import CHECK
 from tests.support.actions import confirm, reopen
 from tests.support.days import ago
 from xiqiao.meetings.records.removed_words import removed_words
 
+CHECK = "/meetings/1/check"
 TITLE, PLACE = "看望吸毒的陈伯", "吸毒的陈伯家"
 
 

@@ -6,9 +6,11 @@ from tests.calendar.helpers import published
 from tests.meetings.helpers import loaded
 from tests.meetings.ready import ready, with_pages
 from tests.support.actions import confirm, reopen, void
+from tests.support.cast import account
 from xiqiao.audit.private_words import WITHHELD, facts_to_show
 from xiqiao.calendar.models import Audience
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
+from xiqiao.meetings.workflow.old_words import answer_old_words
 
 BOOK = "/meetings/books/4"
 REASON = "半年没有交思想汇报"
@@ -36,6 +38,8 @@ def test_submitted_yearbook_and_reasons_are_closed_with_the_record(visitor, in_d
         meeting.sitting.items[-1].is_criticism = correction == "criticism"
         if correction == "file":
             meeting.files.clear()
+        if correction != "criticism":
+            answer_old_words(meeting, closes=False, by=account("feng"), at=now())
     assert downloaders() == who_sees("报送的手册（Word）", f"{BOOK}?year={year}") == readers
     assert who_sees(REASON, "/meetings/1/versions") == readers
     assert who_sees(REASON, "/meetings/1") == readers - {"ji"}
