@@ -13,6 +13,8 @@ from xiqiao.appraisal.results.review import refuse_unreviewable
 from xiqiao.appraisal.rubrics.entries import refuse_off_step
 from xiqiao.appraisal.rubrics.indicators import points_text
 from xiqiao.appraisal.rubrics.models import Indicator
+from xiqiao.appraisal.rubrics.parts import full_points
+from xiqiao.appraisal.sheets.queries import indicators_of
 from xiqiao.audit.record import audit_log
 from xiqiao.core.authority import Person
 from xiqiao.core.db import db
@@ -45,6 +47,8 @@ def make_adjustment(
         raise RuleBroken("分值要大于 0。", "points")
     if points and indicator:
         _refuse_excess(points, kind, station=station, indicator=indicator)
+    elif points and points > (most := full_points(indicators_of(station.round))):
+        raise RuleBroken(f"分值不能超过满分 {points_text(most)} 分。", "points")
     adjustment = Adjustment(
         station=station,
         indicator=indicator,
