@@ -63,7 +63,7 @@ def test_converted_open_day_takes_the_day_of_its_minutes_once_the_record_is_fina
     with in_db:
         sitting = loaded(3).sitting
         assert (f"{local(sitting.starts_at):%m-%d %H:%M}", sitting.has_repeated_times) == ("12-15 15:00", False)
-    feng.press("都对").press("温家兴", "lecturer").press("缺席 0 人").press("都没有").press("打印送签")
+    feng.press("都对").press("温家兴", "lecturer").press("缺席 1 人").press("都没有").press("打印送签")
     assert "12月11日" in lin.open(f"/calendar/events/{event_id}").words
     lin.fill_in("/meetings/3/confirmation/paper")
     assert in_db(lambda: event_time_text(one(Event, id=event_id))) == "2026年12月15日（周二）15:00–16:00"
