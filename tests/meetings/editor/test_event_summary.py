@@ -146,3 +146,8 @@ def test_head_count_that_includes_an_away_member_takes_one_press_that_names_him(
     assert f"其余 8 人到会（含登记了外出流动的{AWAY}）" in day.summary()
     day.confirm()
     assert day.marks(AWAY) == [("出席", None)]
+
+
+def test_register_gives_no_reason_if_the_text_suggests_another(day):
+    day.begin(f"地点：祠堂\n应到10人，实到8人\n缺席：{ON_LEAVE}（因病）、{AWAY}（陪老伴去医院看病）\n一、学习。")
+    assert f"{AWAY}（原因待选）" in day.summary()
