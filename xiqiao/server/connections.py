@@ -5,7 +5,7 @@ limit, accept nobody. It also looks at each of them in every turn of its loop.
 """
 
 import time
-from typing import Any
+from typing import Any, override
 
 from waitress.channel import HTTPChannel
 
@@ -25,6 +25,7 @@ class Connection(HTTPChannel):  # type: ignore[misc]  # waitress has no types
                 other.will_close = True
         super().__init__(server, *arguments, **keywords)
 
+    @override
     def writable(self) -> bool:
         """Cut off a stalled download. waitress calls this in every turn of its loop."""
         if self.requests and self.total_outbufs_len and time.time() - self.last_activity > STALLED_SECONDS:
