@@ -90,7 +90,7 @@ def test_unit_preview_shows_the_tree_with_each_organisation_form(lin):
     page = lin.open(uploaded(lin, content_of("units-general-branch-in-community.xlsx"), "units"))
     assert (
         "<li>西樵镇<ul><li><b>云山社区</b> <small>社区党组织，党委</small>"
-        "<ul><li><b>北片</b> <small>小区党支部，党总支</small>"
+        "<ul><li><b>北片</b> <small>小区党总支</small>"
         "<ul><li><b>云山社区北片第一党支部</b> <small>小区党支部</small></li>"
     ) in page
 
