@@ -70,6 +70,8 @@ def outcome():
         ("feng1有 deng2有 feng1没有", "无有问问", True),
         ("liang3没有 feng1有", "有问无无", True),
         ("liang3有 zhou4有 liang3没有", "问问无有", True),
+        ("liang1有", "有问有有", True),
+        ("liang1有 liang1没有", "问问无无", False),
     ],
 )
 def test_answer_counts_only_for_the_records_that_the_account_looks_after(context, presses, answers, is_closed):
@@ -83,6 +85,24 @@ def test_yes_is_withdrawn_only_by_its_giver_or_an_insider(context):
     press("feng1有")
     with pytest.raises(RuleBroken, match="东一的记录已经注明有批评意见"):
         press("liang1没有")
+
+
+def test_village_cannot_say_no_for_a_branch_with_its_own_account(visitor, in_db):
+    in_db(begin)
+    liang = Clerk(visitor("liang"), "/meetings/1/minutes")
+    assert "东一有自己的账号" in liang.page
+    assert not any(offer.startswith(("没有 ", "都没有")) for offer in liang.offers())
+    with pytest.raises(RuleBroken, match="东一有自己的账号"):
+        in_db(lambda: press("liang1没有"))
+    assert in_db(outcome) == ("问问问问", False)
+
+
+def test_branch_is_asked_after_the_village_unticks_what_it_closed(context):
+    begin()
+    press("liang1有")
+    item = loaded(1).sitting.minutes
+    write_item(loaded(1), item, {"is_criticism": False}, version=item.version, by=person("liang"), at=now())
+    assert outcome() == ("问问问问", False)
 
 
 def test_giver_withdraws_her_yes_from_a_record_that_became_void(context):
