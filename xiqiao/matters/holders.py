@@ -24,6 +24,13 @@ def holder_at(step: Step, matter: Matter) -> Unit:
     return present_unit(db.session.get_one(Unit, step.unit_id)) if step.unit_id else matter.holder
 
 
+def handling_unit(matter: Matter) -> Unit:
+    """Return the holder; for a joined report, that of the report which answers it, unless it is direct."""
+    if matter.joined_to_id is None or matter.is_direct:
+        return matter.holder
+    return db.session.get_one(Unit, db.session.get_one(Matter, matter.joined_to_id).holder_id)
+
+
 def acting_unit(unit: Unit) -> Unit:
     """Return the unit whose staff act for this one: the nearest with staff from it upwards, or else the town."""
     unit = present_unit(unit)

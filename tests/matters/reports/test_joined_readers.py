@@ -31,6 +31,14 @@ def test_words_go_to_the_answering_holder_and_return_when_separated(context):
     assert readers(second) == ["lin", "wen"]
 
 
+def test_joined_report_names_the_unit_that_reads_its_words(visitor, in_db):
+    with in_db:
+        first, second = accepted(reported("垃圾桶满了"), to=unit("东一")), reported("垃圾没人收", at="东二")
+        joined(second, first)
+        path = f"/matters/{second.id}"
+    assert "只有东一和党建办看得到" in visitor("feng").open(path)
+
+
 def test_joined_direct_report_stays_with_the_office(context):
     first, second = (reported(text, is_direct=True) for text in ("账目不公开", "账目有问题"))
     joined(second, first)
