@@ -17,6 +17,7 @@ from xiqiao.operations.schema import MIGRATIONS
 MAY, JUNE = date(2031, 5, 6), date(2031, 6, 5)
 COPY = "本月主题：学雷锋\n规定动作：\n1. 重温誓词\n2. 交党费\n议程：\n1. 议事"
 EDITED = COPY.replace("交党费", "扫街")
+OWN = "议程：\n1. 重温誓词\n2. 看望老党员"
 
 
 @pytest.mark.long
@@ -29,6 +30,9 @@ def test_upgrade_removes_the_copied_lines_from_events_that_are_not_held(context)
     cases = {
         "alone": (MAY, guide, COPY, ("", False)),
         "amid own words": (MAY, guide, f"带水\n{COPY}\n带伞", ("带水\n带伞", False)),
+        "amid equal own lines": (MAY, guide, f"{OWN}\n{COPY}\n{OWN}", (f"{OWN}\n{OWN}", False)),
+        "edited amid equal own lines": (MAY, guide, f"{OWN}\n{EDITED}\n议程：", (f"{OWN}\n2. 扫街\n议程：", False)),
+        "without its theme": (MAY, guide, COPY.partition("\n")[2], ("", False)),
         "deleted": (MAY, guide, "", ("", False)),
         "of a withdrawn guide": (JUNE, withdrawn, COPY, ("本月主题：学雷锋\n2. 交党费\n议程：\n1. 议事", False)),
         "typed by the branch": (MAY, None, COPY, (COPY, False)),

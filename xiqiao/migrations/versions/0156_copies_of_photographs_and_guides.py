@@ -43,11 +43,26 @@ WHERE id = :id
 
 def copied_lines(guide):
     """Return the lines that 取用 writes for this guide, with 0 for each number."""
-    lines = {f'本月主题：{guide.topic}'}
+    lines = [f'本月主题：{guide.topic}']
     for heading, text in (('规定动作', guide.acts), ('学习内容', guide.readings), ('议程', guide.headings)):
         if text.strip():
-            lines |= {f'{heading}：', *(f'0. {line.strip()}' for line in text.split('\n'))}
+            lines += [f'{heading}：', *(f'0. {line.strip()}' for line in text.split('\n'))]
     return lines
+
+
+def own_text(event, copied):
+    """Return the content without the copy, which begins at its theme. The branch's own lines may read the same."""
+    lines = event.content.split('\n')
+    starts = [index for index, line in enumerate(lines) if line.startswith('本月主题：')]
+    # Without a theme or a link, migration 0149 has already removed the copy.
+    start = max(starts, default=0 if event.guide_id else len(lines))
+    own, remaining = lines[:start], [*copied]
+    for line in lines[start:]:
+        if (unnumbered := re.sub(r'^\d+\. ', '0. ', line.strip())) in remaining:
+            remaining.remove(unnumbered)
+        else:
+            own.append(line)
+    return '\n'.join(own).strip()
 
 
 def strip_guides(connection):
@@ -55,9 +70,7 @@ def strip_guides(connection):
     for guide in connection.execute(sa.text(GUIDES)):
         guides[guide.id] = guides[f'{guide.year}-{guide.month:02}'] = copied_lines(guide)
     for event in connection.execute(sa.text(COPIES)).all():
-        copied = guides.get(event.guide_id or str(event.day)[:7], ())
-        own = (line for line in event.content.split('\n') if re.sub(r'^\d+\. ', '0. ', line.strip()) not in copied)
-        content = '\n'.join(own).strip()
+        content = own_text(event, guides.get(event.guide_id or str(event.day)[:7], ()))
         if event.guide_id or content != event.content:
             connection.execute(sa.text(STRIP), {'id': event.id, 'content': content})
 
