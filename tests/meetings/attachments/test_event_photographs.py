@@ -19,6 +19,7 @@ from tests.support.days import ago
 from xiqiao.calendar.photographs.actions import add_photographs, photographs_of
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
+from xiqiao.meetings.attachments.actions import put_into_book
 from xiqiao.meetings.models import RecordFile
 from xiqiao.operations.schema import MIGRATIONS
 
@@ -89,6 +90,12 @@ def test_change_at_the_event_is_offered_once(taken, in_db, field, value, warning
     assert "活动的照片和记录里的不一样" in taken.clerk.open(TO_SIGN).words
     taken.confirm(**{} if is_ticked else {"photographs": None})
     assert (captions(in_db), taken.summary()) == (followed if is_ticked else ["旧", ""], "")
+
+
+def test_copy_that_became_a_page_of_the_book_is_not_offered_for_deletion(taken, in_db):
+    in_db(lambda: put_into_book(record := loaded(1), record.files[0], by=account("feng")))
+    change(taken, **{"p1-is_removed": "y"})
+    assert ticks(Clerk(taken.clerk, PAGE)) == []
 
 
 def test_press_is_refused_after_the_offered_caption_has_changed_again(taken, in_db):
