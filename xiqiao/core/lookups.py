@@ -1,6 +1,6 @@
 """Look-ups of one row by an id from a request, which abort with 404 if it is missing."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 from sqlalchemy import Select, bindparam
@@ -30,9 +30,9 @@ def bound_or_404[T](statement: Select[T], key: int, **parameters: Any) -> T:
     return row
 
 
-def find_or_404[T](rows: Iterable[T], key: int) -> T:
-    """Return the row with this id. Raises NotFound."""
+def find_or_404[T](rows: Iterable[T], key: int, key_of: Callable[[Any], object] = row_id) -> T:
+    """Return the row with this key, by default its id. Raises NotFound."""
     for row in rows:
-        if row_id(row) == key:
+        if key_of(row) == key:
             return row
     raise NotFound
