@@ -23,7 +23,7 @@ BUTTONS = [
     ("feng", "published", True, "开始记录 改期", "修改 登记未举行"),
     ("feng", "cancelled", False, "恢复活动 改期", ""),
     ("feng", "cancelled", True, "登记已举行 改期", ""),
-    ("feng", "held", True, "开始记录", ""),
+    ("feng", "held", True, "开始记录", "更正名称和地点"),
     ("hebo", "published", False, "", ""),
     ("hebo", "published", True, "", ""),
 ]
