@@ -114,14 +114,15 @@ def test_preview_names_each_later_change_that_overrules_the_new_one(lin, in_db):
 
 
 def test_rules_that_later_rounds_do_not_follow_say_where_their_value_is_set(lin):
-    copied = [appraisal.SMALLEST_PANEL, appraisal.TRIM_FROM, appraisal.VETOES, *appraisal.STAGE_DAYS.values()]
+    copied = [appraisal.VETOES, *appraisal.STAGE_DAYS.values()]
     of_tables = [appraisal.THRESHOLDS, appraisal.BONUS_CAP, appraisal.MALUS_CAP, *appraisal.CAPS.values()]
+    of_tables += [appraisal.SMALLEST_PANEL, appraisal.TRIM_FROM]
     sentence = "以后每轮沿用上一轮的，要改请在“发起评定”的页面上改"
     assert len(copied + of_tables) == 15
     for words, rules in ((sentence, copied), ("再点“使用此表”就沿用上一轮的", of_tables)):
         assert {rule.key for rule in definitions(()) if words in rule.explanation} == {rule.key for rule in rules}
-    assert sentence in lin.open(f"/rules/{appraisal.SMALLEST_PANEL.key}")
-    assert sentence in preview_of(lin, appraisal.SMALLEST_PANEL, value="5")
+    assert sentence in lin.open(f"/rules/{appraisal.VETOES.key}")
+    assert "再点“使用此表”就沿用上一轮的" in preview_of(lin, appraisal.SMALLEST_PANEL, value="5")
 
 
 def test_only_the_table_of_added_retention_periods_can_be_emptied(lin, in_db):
