@@ -5,9 +5,8 @@ The village has 20 branches and 2,000 photographed pages, of which the first bra
 
 import random
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 from datetime import date
 from io import BytesIO
 from itertools import pairwise
@@ -52,7 +51,7 @@ def main() -> None:
 
 def _large_village() -> int:
     village = create_unit(UnitKind.VILLAGE, "大村党总支", "大村", unit("西樵镇"))
-    page = inspect(_handwriting(), "page.jpg")
+    pages = [Received("page.jpg", inspect(page, "page.jpg")) for page in _pages(max(RECORDS) * PAGES_OF_A_RECORD)]
     for number, count in enumerate(RECORDS, 1):
         name, chair = f"大{number}", f"书记{number}"
         create_unit(UnitKind.COOPERATIVE_BRANCH, f"{name}支部", name, village, enabled_on=date(YEAR, 1, 1))
@@ -60,26 +59,26 @@ def _large_village() -> int:
             enrol(member, short=name)
         for index in range(count):
             meeting = committed(start_record(outlined(name, day=date(YEAR, 6, index + 1)))[0])
-            # Bytes after the end of a JPEG make each page a file of its own.
-            contents = (page.content + f"{meeting.id} {sheet}".encode() for sheet in range(PAGES_OF_A_RECORD))
-            pages = [Received("page.jpg", replace(page, content=content)) for content in contents]
-            add_files(meeting, pages, by=account("lin"), at=now())
+            own_pages = pages[index * PAGES_OF_A_RECORD :][:PAGES_OF_A_RECORD]
+            add_files(meeting, own_pages, by=account("lin"), at=now())
             confirm(made_ready(committed(meeting), chair, absent=0))
             db.session.commit()
     return village.id
 
 
-def _handwriting() -> bytes:
-    """Return a noisy page with strokes, of the size to which browsers reduce a photograph."""
+def _pages(count: int) -> Iterator[bytes]:
+    """Yield noisy pages with strokes. Each has one more blot, since a Word file stores equal pictures once."""
     chance = random.Random(1)
     page = Image.effect_noise((900, 1200), 12).convert("RGB").resize((1800, 2400)).point(lambda value: value + 90)
     pen = ImageDraw.Draw(page)
     for _ in range(6000):
         x, y = chance.randrange(100, 1700), chance.randrange(150, 2300, 90)
         pen.line([(x + chance.randrange(50), y + chance.randrange(50)) for _ in range(2)], "navy", 3)
-    stream = BytesIO()
-    page.save(stream, "JPEG", quality=75)
-    return stream.getvalue()
+    for number in range(count):
+        pen.circle((100 + 4 * number, 60), 10, "black")
+        stream = BytesIO()
+        page.save(stream, "JPEG", quality=75)
+        yield stream.getvalue()
 
 
 def _measure(server: Server, path: str) -> None:
