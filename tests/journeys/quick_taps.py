@@ -7,7 +7,7 @@ from io import BytesIO
 from playwright.sync_api import expect
 
 from tests.appraisal.rounds.helpers import LINES
-from tests.calendar.helpers import card_path, published
+from tests.calendar.helpers import bring_home, card_path, published
 from tests.files.samples import photograph
 from tests.journeys.judging import prepare
 from tests.meetings.editor.helpers import answered, begun
@@ -37,6 +37,10 @@ SHOWN = """() => [...document.querySelectorAll('#main h1, #main h2, #main b, #ma
 
 
 def _clerk(house):
+    with house.app.app_context():
+        bring_home()  # an away member would be ticked as absent already
+        db.session.commit()
+
     def visitor(login):
         person = Visitor(house.app)
         person.sign_in_as(login)

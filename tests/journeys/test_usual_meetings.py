@@ -171,6 +171,7 @@ def test_recorder_can_mark_twelve_of_fifty_members_absent_on_a_phone(walker, hou
         for given in ("春兰", "夏莲", "秋菊", "冬梅", "志远", "国华", "建平", "永康")
     ]
     with house.app.app_context():
+        bring_home()
         for name in names:
             enrol(name, short="东一")
         db.session.commit()
