@@ -103,7 +103,8 @@ def test_guests_replies_to_a_joint_day_with_sign_up_return_with_a_restore(restor
     restore(backup)
     clerk = visitor("feng")
     words = clerk.open(f"{page}/replies").words
-    assert ("麦小苗 东一 已报名 第 1 号" in words, AWAY in words) == (True, False), words
+    assert ("麦小苗 东一 已报名 第 1 号" in words, f"线上参加：{AWAY}" in words) == (True, True), words
+    assert words.count(AWAY) == 1, "he has no seat"
     press(clerk, page, "invitation", act="decline")
     words = clerk.open(f"{own_page}/replies").words
     assert (f"{AWAY} 线上参加" in words, "麦小苗 参加" in words) == (True, True), words

@@ -83,6 +83,6 @@ def test_joined_report_follows_its_project_through_rejection_reopening_and_a_res
     assert_receipts_say("正在重新办理")
     act("lin", project_id, "reopening", text="资金到了")
     in_db(lambda: rated(done(done(load(main_id)))))
-    assert_receipts_say("已转重点项目")
+    assert_receipts_say("已办结")  # 重新办理 has unlinked the refused project
     act("wen", leak_id, "parting")
     assert ["已办结" in visitor("wen").open(url).words for url in receipts] == [False, True], "the project left too"
