@@ -14,8 +14,8 @@ def _clauses(text: str) -> list[str]:
 def removed_words(old: str, new: str) -> Iterator[str]:
     """Yield each run of two or more letters that the new text has lost: 吸毒的, if 吸毒的陈伯家 became 陈伯家.
 
-    Equal clauses cancel each other, wherever they stand. In the others, a letter is kept if it still has a neighbour
-    beside it. `difflib` would take seconds for long minutes.
+    Equal clauses cancel each other, wherever they stand. In the other clauses, a letter counts as kept if it still
+    stands beside one of its old neighbours. `difflib` would take seconds for long minutes.
     """
     old_clauses, new_clauses = Counter(_clauses(old)), Counter(_clauses(new))
     added = " ".join(new_clauses - old_clauses)
@@ -26,7 +26,7 @@ def removed_words(old: str, new: str) -> Iterator[str]:
 
 
 def words_left_in(texts: Iterable[str], removed: Iterable[str]) -> list[str]:
-    """Return the removed words that one of the texts has, without those that are part of longer ones."""
+    """Return the removed words that still occur in the texts. Skip a word that is part of a longer match."""
     clauses = " ".join(clause for text in texts for clause in _clauses(text))
     left = [words for words in dict.fromkeys(removed) if words in clauses]
     return [words for words in left if not any(words in other for other in left if other != words)]
