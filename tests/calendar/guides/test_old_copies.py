@@ -22,7 +22,7 @@ OWN = "议程：\n1. 重温誓词\n2. 看望老党员"
 
 @pytest.mark.long
 @pytest.mark.both_engines
-def test_upgrade_removes_the_copied_lines_from_events_that_are_not_held(context):
+def test_upgrade_removes_the_copied_lines_from_party_days_that_are_not_held(context):
     texts = {"topic": "学雷锋", "acts": "重温誓词\n\n交党费", "headings": "议事", "changed_by_name": ""}
     guide = MonthlyGuide(year=2031, month=5, published_at=now(), **texts)
     withdrawn = MonthlyGuide(year=2031, month=6, topic="正在重写", acts="新的\n重温誓词", changed_by_name="")
@@ -38,7 +38,7 @@ def test_upgrade_removes_the_copied_lines_from_events_that_are_not_held(context)
         "typed by the branch": (MAY, None, COPY, (COPY, False)),
         "edited": (MAY, guide, f"交党费\n{EDITED}", ("交党费\n2. 扫街", False)),
         "held": (MAY, guide, COPY, (COPY, True)),
-        "lecture": (MAY, guide, COPY, ("", False)),
+        "lecture": (MAY, guide, COPY, (COPY, True)),
         "moved to another month": (JUNE, guide, COPY, ("", False)),
     }
     for title, (day, source, content, _) in cases.items():

@@ -20,6 +20,7 @@ from xiqiao.calendar.photographs.actions import add_photographs, photographs_of
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.attachments.actions import put_into_book
+from xiqiao.meetings.editor.event_records import link_event, unlink_event
 from xiqiao.meetings.models import RecordFile
 from xiqiao.operations.schema import MIGRATIONS
 
@@ -98,6 +99,13 @@ def test_copy_that_became_a_page_of_the_book_is_not_offered_for_deletion(taken, 
     assert ticks(Clerk(taken.clerk, PAGE)) == []
 
 
+def test_copies_from_a_formerly_linked_event_are_not_offered_for_deletion(taken, in_db):
+    with in_db:
+        unlink_event(loaded(1), loaded_event(taken.id), by=account("feng"), at=now())
+        link_event(loaded(1), published("东一", ago(2)), by=account("feng"), at=now())
+    assert ticks(Clerk(taken.clerk, PAGE)) == []
+
+
 def test_press_is_refused_after_the_offered_caption_has_changed_again(taken, in_db):
     change(taken, **{"p1-caption": "新"})
     page = taken.clerk.open(PAGE)
@@ -156,6 +164,8 @@ def test_criticism_closes_the_events_photographs_to_all_but_branch_office_and_up
         day.begin("一、开展批评和自我批评。")
         assert len(readers(day, visitor, in_db)) == 7, "a mere suspicion closes nothing"
         day.clerk.post("/meetings/1/answers", status=303, question="criticism", value="yes")
+        assert len(readers(day, visitor, in_db)) == 3
+        in_db(lambda: unlink_event(loaded(1), loaded_event(day.id), by=account("feng"), at=now()))
     else:
         in_db(lambda: setattr(loaded_event(day.id), "kinds", kinds_of(cause)))
     assert readers(day, visitor, in_db) == ["zhou", "feng", "wen"]

@@ -1,4 +1,4 @@
-"""a record's photograph knows its source at the event; events that are not yet held lose their copied guide
+"""a record knows its former event and the sources of its photographs; open party days lose their copied guide
 
 Revision ID: 0156
 Revises: 0155
@@ -28,10 +28,13 @@ UPDATE meeting_file SET has_own_caption = :yes
 WHERE words <> (SELECT caption FROM event_photograph WHERE id = meeting_file.event_photograph_id)
 """
 #: Migration 0149 unlinked the copies of withdrawn guides. Only the log still says that they were copied.
+#: Other kinds of events keep their copy, since only a party day shows the guide of its month.
 COPIES = """
 SELECT id, content, guide_id, COALESCE(nominal, day) AS day FROM event
 WHERE state <> 'held' AND (
     guide_id IS NOT NULL OR id IN (SELECT ref_id FROM audit_entry WHERE act = 'guide.taken' AND ref_kind = 'event')
+) AND id IN (
+    SELECT event_id FROM event_to_kind JOIN event_kind AS kind ON kind.id = kind_id WHERE kind.key = 'party_day'
 )
 """
 GUIDES = 'SELECT id, year, month, topic, acts, readings, headings FROM monthly_guide'
@@ -76,6 +79,8 @@ def strip_guides(connection):
 
 
 def upgrade():
+    op.add_column('sitting', sa.Column('former_event_id', sa.Integer()))
+    op.create_index('ix_sitting_former_event', 'sitting', ['former_event_id'])
     op.add_column('meeting_file', sa.Column('event_photograph_id', sa.Integer()))
     op.add_column('meeting_file', sa.Column('has_own_caption', sa.Boolean(), nullable=False, server_default=sa.false()))
     connection = op.get_bind()
@@ -85,5 +90,7 @@ def upgrade():
 
 
 def downgrade():
+    op.drop_index('ix_sitting_former_event', 'sitting')
+    op.drop_column('sitting', 'former_event_id')
     op.drop_column('meeting_file', 'has_own_caption')
     op.drop_column('meeting_file', 'event_photograph_id')
