@@ -1,6 +1,7 @@
 """The summary of a record that is begun from an event: its values, their sources, and the event's photographs."""
 
 import pytest
+from sqlalchemy import update
 
 from tests.calendar.answers import excuse
 from tests.calendar.helpers import loaded as loaded_event
@@ -8,6 +9,8 @@ from tests.meetings.editor.clerk import Clerk
 from tests.meetings.editor.party_day import AWAY, ON_LEAVE, ONLINE, PAGE, SECRETARY, TO_SIGN, Day
 from tests.meetings.helpers import loaded
 from tests.support.cast import member
+from xiqiao.calendar.guides.models import MonthlyGuide
+from xiqiao.core.db import db
 
 
 @pytest.fixture
@@ -129,6 +132,17 @@ def test_later_theme_is_offered_once_beside_the_stored_one(day, in_db):
     day.confirm()
     assert (day.topic(), day.summary()) == ("学雷锋；慰问环卫工", "")
     assert "不一样" not in day.clerk.open(TO_SIGN).words
+
+
+def test_theme_that_was_cleared_at_the_event_is_offered_once(day, in_db):
+    in_db(lambda: db.session.execute(update(MonthlyGuide).values(published_at=None)))
+    day.tick_all()
+    day.begin()
+    day.confirm()
+    day.change_topic("")
+    assert "不写 记录里现在是：春耕" in day.summary()
+    day.confirm()
+    assert (day.topic(), day.summary()) == ("", "")
 
 
 @pytest.mark.parametrize(("question", "value", "topic"), [("subjects", "防汛", "防汛"), ("no_subject", "subjects", "")])
