@@ -6,17 +6,24 @@
 import gc
 import io
 import re
+import weakref
 from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from functools import cache, lru_cache
-from typing import Any, NamedTuple
+from tempfile import SpooledTemporaryFile
+from typing import IO, Any, NamedTuple, override
 
 from docx import Document
 from docx.enum.section import WD_ORIENT
 from docx.enum.table import WD_TABLE_ALIGNMENT
 from docx.enum.text import WD_ALIGN_PARAGRAPH
+from docx.image.image import Image
+from docx.opc.constants import RELATIONSHIP_TYPE
+from docx.opc.packuri import PackURI
+from docx.opc.part import Part
 from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls, qn
+from docx.oxml.shape import CT_Inline
 from docx.oxml.xmlchemy import BaseOxmlElement
 from docx.shared import Length, Mm, Pt
 from docx.table import Table, _Cell, _Row
@@ -101,7 +108,7 @@ def word_of(papers: Sequence[blocks.Paper]) -> bytes:
 
 
 def free_pictures(content: bytes) -> None:
-    """Note a Word file that python-docx has just read or written, and free the pictures once enough have gathered.
+    """Note a Word file that python-docx has just read or written, and free its parts once enough have gathered.
 
     Its parts form cycles that no public method breaks, and a server collects seldom (`launch/collector.py`).
     """
@@ -135,6 +142,25 @@ def _layout_for(papers: Sequence[blocks.Paper]) -> PageLayout:
     return _RECORD_WITH_ROOM if papers[0].has_room else RECORD
 
 
+class _SpooledPicture(Part):
+    """Picture that waits in a temporary file until the document is saved.
+
+    python-docx would keep all pictures in memory, and hash each of them again whenever another is added.
+    """
+
+    def __init__(self, number: int, image: Image, spool: IO[bytes]) -> None:
+        super().__init__(PackURI(f"/word/media/image{number}.{image.ext}"), image.content_type)
+        self._spool = spool
+        self._start = spool.seek(0, io.SEEK_END)
+        self._length = spool.write(image.blob)
+
+    @property
+    @override
+    def blob(self) -> bytes:
+        self._spool.seek(self._start)
+        return self._spool.read(self._length)
+
+
 class WordFile:
     """Word file that is written from top to bottom."""
 
@@ -143,6 +169,10 @@ class WordFile:
         self.layout = layout
         #: Whether the paper that is being rendered is somebody's own text.
         self._is_own_text = False
+        self._spool = SpooledTemporaryFile(_LARGE_BYTES)  # noqa: SIM115  # closed with this object
+        weakref.finalize(self, self._spool.close)
+        #: Relationship ids of the pictures by their SHA-1, so that equal ones are stored once.
+        self._picture_ids = dict[str, str]()
         section = self.document.sections[0]
         section.orientation = WD_ORIENT.LANDSCAPE if layout is LANDSCAPE else WD_ORIENT.PORTRAIT
         for name, size in layout._asdict().items():
@@ -218,7 +248,7 @@ class WordFile:
                 for picture in block.rows:
                     paragraph = self.document.add_paragraph()
                     paragraph.paragraph_format.line_spacing = 1  # a fixed height of lines would crop the picture
-                    _add_picture(paragraph, picture, *PAGE_PICTURE)
+                    self._add_picture(paragraph, picture, *PAGE_PICTURE)
             case blocks.Pictures():
                 self._pictures(block)
             case blocks.Gap(is_room=True):
@@ -301,9 +331,21 @@ class WordFile:
             _add_row(table, is_centred=False)
         for number, picture in enumerate(pictures.rows):
             cell = table.cell(number // 2, number % 2)
-            _add_picture(cell.paragraphs[0], picture, PICTURE_WIDTH, PICTURE_HEIGHT)
+            self._add_picture(cell.paragraphs[0], picture, PICTURE_WIDTH, PICTURE_HEIGHT)
             write(cell.add_paragraph(), picture.words, font=TEXT, size=SMALL_FOURTH, alignment=CENTER)
         _keep_rows(table.rows[:-1])
+
+    def _add_picture(self, paragraph: Paragraph, picture: blocks.Picture, width: int, height: int) -> None:
+        """Add a centred picture of at most this size in millimetres."""
+        image = Image.from_blob(picture.read())
+        part = self.document.part
+        if image.sha1 not in self._picture_ids:
+            spooled = _SpooledPicture(len(self._picture_ids) + 1, image, self._spool)
+            self._picture_ids[image.sha1] = part.relate_to(spooled, RELATIONSHIP_TYPE.IMAGE)
+        size = min(image.scaled_dimensions(width=Mm(width)), image.scaled_dimensions(height=Mm(height)))
+        inline = CT_Inline.new_pic_inline(part.next_id, self._picture_ids[image.sha1], image.filename, *size)
+        paragraph.alignment = CENTER
+        paragraph.add_run()._r.add_drawing(inline)
 
     def _facts(self, facts: blocks.Facts) -> None:
         table = self._ruled([facts.width, WIDTH - facts.width])
@@ -518,15 +560,6 @@ def _keep_together(elements: Iterable[BaseOxmlElement], *, are_tables_whole: boo
 def _keep_with_next(paragraphs: Iterable[BaseOxmlElement]) -> None:
     for paragraph in paragraphs:
         Paragraph(paragraph, NO_PARENT).paragraph_format.keep_with_next = True
-
-
-def _add_picture(paragraph: Paragraph, picture: blocks.Picture, width: int, height: int) -> None:
-    """Add a centred picture of at most this size in millimetres."""
-    paragraph.alignment = CENTER
-    shape = paragraph.add_run().add_picture(io.BytesIO(picture.read()), width=Mm(width))
-    if shape.height > Mm(height):
-        shape.width = round(shape.width * Mm(height) / shape.height)
-        shape.height = Mm(height)
 
 
 def _add_row(table: Table, *, is_centred: bool = True, is_long: bool = False) -> _Row:
