@@ -106,7 +106,7 @@ def test_yearbook_mentions_but_does_not_count_a_committee_meeting_without_a_quor
     for month, present in ((5, 1), (6, 2)):
         final("东一", date(YEAR, month, 8), "committee_meeting", expected=3, present=present)
     figures = YearFigures(unit("东一"), YEAR, today())
-    (line,) = (line for line in kind_lines(figures, today()) if line.name == "支委会")
+    (line,) = (line for line in kind_lines(figures) if line.name == "支委会")
     assert (figures.total.meetings["committee_meeting"], line.held, line.months[4:6]) == (1, 1, [0, 1])
     assert "另有支委会 1 次到会人数不够" in read(*yearbook_papers(Yearbook(unit("东一"), YEAR, today()), ""))
 
