@@ -25,7 +25,10 @@ def holder_at(step: Step, matter: Matter) -> Unit:
 
 
 def handling_unit(matter: Matter) -> Unit:
-    """Return the holder; for a joined report, that of the report which answers it, unless it is direct."""
+    """Return the unit that answers the matter: its holder, or after a join, the holder of the other report.
+
+    A direct report (直接交镇) always keeps its own holder.
+    """
     if matter.joined_to_id is None or matter.is_direct:
         return matter.holder
     return db.session.get_one(Unit, db.session.get_one(Matter, matter.joined_to_id).holder_id)

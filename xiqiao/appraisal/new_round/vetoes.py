@@ -1,4 +1,4 @@
-"""Sample vetoes, which follow the table until the office types its own."""
+"""Default of the field for vetoes. It depends on the table until the office edits the field."""
 
 from collections.abc import Mapping, Sequence
 

@@ -1,6 +1,6 @@
 """评委分组: divide the panel into teams if it cannot visit all stations.
 
-Who scores where follows from the assignments alone. The teams of judges and stations are the plan behind them.
+Only the assignments decide who scores where. `Judge.team` and `Station.team` record the plan that produced them.
 """
 
 from collections import defaultdict
@@ -52,7 +52,7 @@ def stored_plan(round_: Round, stations: Sequence[Station]) -> TeamPlan:
 
 
 def exclusions_of(round_: Round) -> Exclusions:
-    """Return who does not score where. An undecided recusal counts, so that upholding it leaves no team short."""
+    """Return the recusals and absences. An undecided recusal counts, so that upholding it leaves no team short."""
     recusals = (recusal for recusal in recusals_of(round_) if recusal.state is not RecusalState.DISMISSED)
     recused = {(recusal.judge_id, recusal.station_id) for recusal in recusals}
     return recused | {(judge.id, station.id) for _, judge, station in absences_of(round_)}
@@ -148,7 +148,7 @@ def _unchanged_assignments(round_: Round, stations: Sequence[Station], plan: Tea
 
 
 def _join_teams(teams: Mapping[Judge | Station, int | None]) -> set[int]:
-    """Put judges or stations into their teams, and return the ids of the new members. Nobody changes the team."""
+    """Put judges or stations into teams, and return the ids of the new members. Refuse a change of team."""
     if any(member.team not in (None, team) for member, team in teams.items()):
         raise RuleBroken(MARKED_TEXT)
     new_members = [member for member, team in teams.items() if team and not member.team]

@@ -37,8 +37,7 @@ def make_adjustment(
     """Register 加分, 减分 or 一票否决. Raises RuleBroken.
 
     `points` has no sign: the kind says whether it is added or deducted, and a veto ignores it. Under an `indicator`
-    of the rubric, the points must also keep to that indicator's steps and maximum. The
-    station reads the reason on its 反馈单.
+    of the rubric, the points must also keep to its steps and maximum. The station reads the reason on its 反馈单.
     """
     _refuse_closed(station.round, is_of_table=indicator is not None)
     if kind is AdjustmentKind.VETO:
@@ -81,7 +80,7 @@ def _refuse_closed(round_: Round, *, is_of_table: bool) -> None:
 
 
 def over_limit_text(round_: Round, station_ids: Collection[int]) -> str:
-    """Name those of the stations whose 加分 or 减分 exceed the round's limit; "" if all count in full."""
+    """Name the given stations whose 加分 or 减分 exceed the round's limit; "" if all count in full."""
     counted = [
         adjustment
         for adjustment in adjustments_of(round_.id)
@@ -89,7 +88,7 @@ def over_limit_text(round_: Round, station_ids: Collection[int]) -> str:
     ]
     sentences = []
     for kind, cap in ((AdjustmentKind.BONUS, round_.rules.bonus_cap), (AdjustmentKind.MALUS, round_.rules.malus_cap)):
-        points = grouped_rows((each.station, each.points) for each in counted if each.kind is kind)
+        points = grouped_rows((entry.station, entry.points) for entry in counted if entry.kind is kind)
         if names := [station.name for station, parts in points.items() if sum(parts) > cap]:
             sentences.append(f"{first_five(names)}的{kind.label}超过这一轮的上限，只计 {points_text(cap)} 分。")
     return "".join(sentences)
