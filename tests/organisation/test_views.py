@@ -7,9 +7,10 @@ from tests.support.cast import member, unit
 from tests.support.days import ago
 from tests.support.log import logged
 from xiqiao.core.clock import now, today
+from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
 from xiqiao.core.storage.json_values import to_json_value
-from xiqiao.organisation.mergers import end_unit_with_undo
+from xiqiao.organisation.mergers import end_unit_with_undo, undoable_ending
 from xiqiao.organisation.models import UnitKind
 from xiqiao.organisation.queries import states_of
 from xiqiao.organisation.views import may_undo_ending
@@ -118,6 +119,17 @@ def test_merger_form_moves_the_members_and_can_be_undone(visitor, in_db):
     with in_db:
         assert logged("unit.ended")[-1][:3] == logged("unit.merger_undone")[-1][:3] == "林素芬"
     assert in_db(lambda: member("谭永福").branch_id) == SECOND
+
+
+def test_page_of_an_ended_unit_says_what_to_do_once_its_undo_is_gone(visitor, in_db):
+    lin, path = visitor("lin"), f"/units/{SECOND}"
+    lin.fill_in(f"{path}/end", successor_id=str(BRANCH), on=str(ago(1)), basis="撤并")
+    assert "请另设单位" not in lin.open(path)
+    with in_db:
+        db.session.delete(undoable_ending(unit("东二"), now()))  # as `follow_mergers` does
+        db.session.commit()
+    assert "已经不能撤回。办错了的，请另设单位，再转接。" in lin.open(path)
+    assert "请另设单位" not in visitor("feng").open(path)
 
 
 def test_ending_a_unit_can_be_undone_for_thirty_days(office):
