@@ -12,7 +12,7 @@ from enum import IntEnum
 from sqlalchemy import select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.accounts.grants.queries import effective_grants
+from xiqiao.accounts.grants.queries import effective_roles
 from xiqiao.accounts.models import HERE, Account, Grant
 from xiqiao.core.clock import today
 from xiqiao.core.db import db, row_or_none
@@ -75,7 +75,7 @@ def is_shut_out(account: Account, on: date) -> bool:
     member = row_or_none(Member, account.member_id)
     if member is None or member.standing in HERE:
         return False
-    admin_roles = {grant.role for grant in effective_grants(account.id, on)} & ADMINISTRATORS
+    admin_roles = effective_roles(account.id, on) & ADMINISTRATORS
     roles_without_successor = admin_roles - roles_in_use(admin_roles, on)
     return not roles_without_successor
 

@@ -2,13 +2,16 @@
 
 from collections.abc import Collection, Iterator, Sequence
 from datetime import date
+from itertools import product
 from typing import NamedTuple
 
 from sqlalchemy import Row, and_, or_, select
 from sqlalchemy.orm import joinedload
 
-from xiqiao.appraisal.models import Judge, Station
+from xiqiao.accounts.models import Account
+from xiqiao.appraisal.models import Judge, Round, Station
 from xiqiao.appraisal.panel.models import RecusalKind
+from xiqiao.appraisal.queries import judged_stations
 from xiqiao.calendar.events.series import Series
 from xiqiao.calendar.models import OUTREACH, Kind
 from xiqiao.core.db import db
@@ -24,6 +27,15 @@ class Relation(NamedTuple):
     unit_path: str
     reason: str
     kind: RecusalKind
+
+
+def panel_relations(round_: Round, on: date) -> Iterator[tuple[Judge, Station, Relation | None]]:
+    """Yield each pair of a judge and a station with its relation. Judges who left the panel are included."""
+    panel = select(Judge).where(Judge.round_id == round_.id).order_by(Judge.id)
+    judges = db.session.scalars(panel.options(joinedload(Judge.account).joinedload(Account.unit))).all()
+    relations = relations_of(judges, on)
+    for judge, station in product(judges, judged_stations(round_)):
+        yield judge, station, relation_to(station, relations[judge.id])
 
 
 def relations_of(judges: Sequence[Judge], on: date) -> dict[int, list[Relation]]:

@@ -64,11 +64,11 @@ def teams_remark(round_: Round) -> str:
     if not teams:
         return ""
     rules = round_.rules
-    has_quota = rules.asks_quota and any(star.quota is not None for star in rules.stars)
     is_capped = rules.most is not None and rules.most < len(teams)
     numbers = {judge.team for judge in round_.judges if judge.team}
     are_different = len(numbers) > 1 if numbers else len(set(map(frozenset, teams.values()))) > 1
-    return "名额由各组的站点一起排，而各组是不同的评委打的分。" if are_different and (has_quota or is_capped) else ""
+    are_ranked = rules.has_quotas or is_capped
+    return "名额由各组的站点一起排，而各组是不同的评委打的分。" if are_different and are_ranked else ""
 
 
 def judges_by_station(round_: Round) -> dict[Station, list[Judge]]:
