@@ -53,8 +53,7 @@ class LeftOutQuestion(NamedTuple):
 
 def left_out_question(meeting: Meeting) -> LeftOutQuestion | None:
     """Return the people whom the recorder may leave out of an election; None if there is nothing to ask."""
-    kinds = meeting.sitting.kinds
-    is_election = any(kind.key == "committee_election" for kind in kinds)
+    is_election = meeting.sitting.has_kind("committee_election")
     if not (is_election or any(vote.decision_key == ELECTION for vote in meeting.votes)):
         return None
     if circle_of(meeting) is not Whose.MEMBERS:
