@@ -7,6 +7,7 @@ from tests.files.samples import photograph
 from tests.meetings.editor.clerk import Clerk
 from tests.members.people import appoint, enrol
 from tests.support.cast import member, unit
+from tests.support.once import stored_once
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role
@@ -37,6 +38,7 @@ def add_branch(index):
     db.session.commit()
 
 
+@stored_once
 def build_village(count=3):
     create_unit(UnitKind.VILLAGE, f"{VILLAGE}党委", VILLAGE, unit("西樵镇"))
     for index in range(count):

@@ -6,7 +6,7 @@ import pytest
 
 from tests.appraisal.corrections.helpers import ADVANCE, ROUND, SIGNING
 from tests.appraisal.rounds.helpers import all_submitted, loaded, planned, scoring
-from tests.appraisal.short import hand_in, scores, short_round
+from tests.appraisal.short import all_handed_in, scores, short_round
 from tests.support.log import logged
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.shared_marks import system_figures
@@ -74,8 +74,7 @@ def test_after_the_close_a_round_with_system_data_keeps_its_period_and_scores(li
 
 
 def test_signed_round_cannot_be_renamed(lin, in_db):
-    in_db(short_round)
-    in_db(hand_in)
+    in_db(all_handed_in)
     lin.fill_in(ROUND, ADVANCE)
     page = lin.open(NAME)
     lin.fill_in(ROUND, SIGNING)

@@ -2,7 +2,7 @@
 
 from tests.appraisal.results.helpers import MINUTE, ONE_OF_FIVE, announced, marked_again, recomputed, upheld
 from tests.appraisal.rounds.helpers import JUDGES, loaded, loaded_station, office
-from tests.appraisal.short import hand_in, short_round
+from tests.appraisal.short import all_handed_in
 from xiqiao.appraisal.results.review import decide_star
 from xiqiao.appraisal.rounds.actions import advance
 from xiqiao.appraisal.sign_offs.amendments import confirm_amendment, prepare_amendment
@@ -51,8 +51,7 @@ def test_dashboard_reports_a_changed_star_only_if_it_changed_after_signing(in_db
     def decide(star):
         decide_star(loaded_station(1), star, reason="复议", minute=MINUTE, **office())
 
-    in_db(short_round)
-    in_db(hand_in)
+    in_db(all_handed_in)
     with in_db:
         advance(loaded(1), version=loaded(1).version, **office())
         decide(3)

@@ -9,7 +9,7 @@ from openpyxl import load_workbook
 from tests.appraisal.office_figures.helpers import PARTS, begin, paste
 from tests.appraisal.results.helpers import adjusted, adjustment, announced, closed, recomputed
 from tests.appraisal.rounds.helpers import add_past_star, loaded, loaded_station, office
-from tests.appraisal.short import hand_in, short_round
+from tests.appraisal.short import all_handed_in, hand_in
 from tests.imports.staged import staged_rows, taken_in
 from tests.support.log import logged
 from xiqiao.appraisal.results.adjustments import make_adjustment
@@ -68,8 +68,7 @@ def test_overview_is_signed_only_while_the_signature_covers_its_results(lin, in_
 
 def test_overview_does_not_call_scores_signed_that_changed_under_the_same_stars(lin, in_db):
     with in_db:
-        short_round()
-        hand_in()
+        all_handed_in()
     lin.fill_in("/rounds/1", "/rounds/1/advance")
     in_db(lambda: sign_list(loaded(1), today(), **office()))
     assert "（已签字，" in sheets(lin)[0][0][0]

@@ -6,7 +6,7 @@ import pytest
 
 from tests.appraisal.corrections.helpers import ADVANCE, ROUND, SIGNING, TAKE_OVER, edit_place
 from tests.appraisal.rounds.helpers import loaded, loaded_station, office
-from tests.appraisal.short import hand_in, short_round
+from tests.appraisal.short import all_handed_in, hand_in
 from xiqiao.appraisal.results.computation import recompute
 from xiqiao.appraisal.results.papers import signed_list
 from xiqiao.appraisal.results.queries import valid_set
@@ -16,8 +16,7 @@ from xiqiao.appraisal.sheets.submissions import reopen_sheet
 
 @pytest.fixture(autouse=True)
 def all_sheets_in(in_db):
-    in_db(short_round)
-    in_db(hand_in)
+    in_db(all_handed_in)
 
 
 def score_again(station_id, points):

@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 from flask_migrate import downgrade, upgrade
 
-from tests.appraisal.corrections.helpers import ADVANCE, ROUND, SIGNING
+from tests.appraisal.corrections.helpers import ROUND, SIGNING
 from tests.appraisal.results.helpers import adjusted
 from tests.appraisal.rounds.helpers import loaded, loaded_station
-from tests.appraisal.short import hand_in, second_round, short_round
+from tests.appraisal.short import list_to_sign, second_round
 from xiqiao.appraisal.results.models import AdjustmentKind
 from xiqiao.appraisal.stars.actions import present_record
 from xiqiao.operations.schema import MIGRATIONS
@@ -17,10 +17,8 @@ SIGNED_ON = date(2028, 6, 12)
 
 
 @pytest.fixture(autouse=True)
-def signed_round(in_db, visitor, visit_on):
-    in_db(short_round)
-    in_db(hand_in)
-    visitor("lin").fill_in(ROUND, ADVANCE)
+def signed_round(visitor, visit_on):
+    list_to_sign(visitor)
     visit_on(SIGNED_ON).fill_in(ROUND, SIGNING, met_on=SIGNED_ON)
 
 

@@ -16,6 +16,7 @@ from tests.meetings.village import open_account
 from tests.members.people import enrol
 from tests.support.actions import confirm, void
 from tests.support.cast import person, unit
+from tests.support.once import stored_once
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
@@ -28,6 +29,7 @@ from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.models import Unit, UnitKind
 
 
+@stored_once
 def begin():
     open_account("deng", "邓秀兰", "东二")
     village = db.session.get_one(Unit, unit("东一").parent_id)

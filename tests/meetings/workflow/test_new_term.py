@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from lxml import etree
 
-from tests.meetings.editor.clerk import Clerk, minutes
+from tests.meetings.editor.clerk import Clerk, minutes, pressed_once
 from tests.meetings.helpers import loaded
 from tests.members.people import enter
 from tests.support.actions import confirm
@@ -26,14 +26,19 @@ def begun(visitor, name, kind, chair):
     return feng.choose("place", "东一文化室").choose("chair", chair).choose("recorder", "冯月好")
 
 
-@pytest.fixture
-def election(visitor):
-    """Return the clerk at an election that 6 of 8 electors attended."""
+@pressed_once("feng")
+def elected(visitor):
     feng = begun(visitor, "election-left-out", "换届选举", "温家兴")
     feng.absent("黄国权", "外出务工").absent("潘秀珍", "因病").press("2 人", "attendance")
     feng.press("填写", "voting")
     assert "不计入应到会人数" in feng.page
     return feng.press("保存表决").press("此外都没有", "voting")
+
+
+@pytest.fixture
+def election(visitor):
+    """Return the clerk at an election that 6 of 8 electors attended."""
+    return elected(visitor)
 
 
 def register(feng, **typed):

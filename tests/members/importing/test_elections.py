@@ -11,6 +11,7 @@ from tests.organisation.helpers import branch, elect
 from tests.support.batches import actions, confirmed, rolled_back
 from tests.support.cast import account, member, unit
 from tests.support.log import logged
+from tests.support.once import stored_once
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
 from xiqiao.imports.importers import Action
@@ -30,6 +31,11 @@ ELECTED_ON = date(2026, 12, 1)
 
 @pytest.fixture(autouse=True)
 def _committees(context):
+    elect_committees()
+
+
+@stored_once
+def elect_committees():
     for short, names in PEOPLE.items():
         elect(branch(short), date(2022, 3, 1))
         for name in names.split():
