@@ -1,6 +1,9 @@
 """合并办理: what is over, or went past the village, is joined to nothing; and whatever was joined works on."""
 
+from io import BytesIO
+
 from tests.accounts.access import give
+from tests.files.samples import photograph
 from tests.matters.telling import (
     accepted,
     answered,
@@ -79,6 +82,19 @@ def test_joined_report_shows_its_branch_the_state_and_the_answer_without_phones(
     visitor("lin").fill_in("/matters/1/closing", text="属于私人物业")
     words = other_clerk.open("/matters/2").words
     assert "那一件不再办理。 原因 属于私人物业" in words
+
+
+def test_former_holder_cannot_release_the_photographs_of_a_joined_report(visitor, in_db):
+    in_db(lambda: (accepted(reported(), unit("东一")), accepted(reported())))
+    clerk, wording = visitor("feng"), "/matters/1/wording"
+    clerk.post("/matters/1/files", status=303, file=(BytesIO(photograph()), "井盖.jpg"))
+    file = f"/matters/1/files/{in_db(lambda: load(1).files[0].code)}"
+    assert "照片也给他们看" in clerk.open(wording)
+    version = in_db(lambda: (joined(load(1), load(2)), load(1).version)[1])
+    clerk.post(wording, status=303, title="路灯", shows_files="y", version=version)
+    clerk.open(file, status=404)
+    visitor("wen").fill_in(wording, shows_files="y")
+    clerk.open(file)
 
 
 def test_village_handling_a_direct_report_cannot_see_the_reporters_of_joined_reports(visitor, in_db):
