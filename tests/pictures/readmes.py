@@ -48,7 +48,8 @@ def take_pictures(browser: Browser, base_url: str, folder: Path) -> None:
         page.reload()  # drops the flash message
         page.locator("#marked p", has_text="地点").evaluate("line => line.scrollIntoView()")
         page.locator("#marked").evaluate("text => text.scrollBy(0, -9)")  # the edge falls between two lines
-        page.evaluate("scrollTo(0, document.querySelector('.site-header').offsetHeight)")
+        above_tabs = "button => scrollBy(0, button.getBoundingClientRect().bottom - innerHeight + 80)"
+        page.get_by_role("button", name="都对").evaluate(above_tabs)
         photograph(page, folder / "record.png")
     with behind_door(browser, base_url, "Member:") as page:
         open_next_notice(browser, base_url, page)
