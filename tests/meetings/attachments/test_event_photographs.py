@@ -165,7 +165,11 @@ def test_criticism_closes_the_events_photographs_to_all_but_branch_office_and_up
         assert len(readers(day, visitor, in_db)) == 7, "a mere suspicion closes nothing"
         day.clerk.post("/meetings/1/answers", status=303, question="criticism", value="yes")
         assert len(readers(day, visitor, in_db)) == 3
-        in_db(lambda: unlink_event(loaded(1), loaded_event(day.id), by=account("feng"), at=now()))
+        with in_db:  # unlinked from this event, and then from another
+            act = {"by": account("feng"), "at": now()}
+            unlink_event(loaded(1), loaded_event(day.id), **act)
+            link_event(loaded(1), other := published("东一", ago(2)), **act)
+            unlink_event(loaded(1), other, **act)
     else:
         in_db(lambda: setattr(loaded_event(day.id), "kinds", kinds_of(cause)))
     assert readers(day, visitor, in_db) == ["zhou", "feng", "wen"]

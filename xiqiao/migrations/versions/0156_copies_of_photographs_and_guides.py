@@ -1,4 +1,4 @@
-"""a record knows its former event and the sources of its photographs; open party days lose their copied guide
+"""a record knows its former events and the sources of its photographs; open party days lose their copied guide
 
 Revision ID: 0156
 Revises: 0155
@@ -79,8 +79,12 @@ def strip_guides(connection):
 
 
 def upgrade():
-    op.add_column('sitting', sa.Column('former_event_id', sa.Integer()))
-    op.create_index('ix_sitting_former_event', 'sitting', ['former_event_id'])
+    op.create_table(
+        'sitting_former_event',
+        sa.Column('id', sa.Integer(), primary_key=True),
+        sa.Column('sitting_id', sa.Integer(), sa.ForeignKey('sitting.id', ondelete='CASCADE'), nullable=False, index=True),
+        sa.Column('event_id', sa.Integer(), nullable=False, index=True),
+    )
     op.add_column('meeting_file', sa.Column('event_photograph_id', sa.Integer()))
     op.add_column('meeting_file', sa.Column('has_own_caption', sa.Boolean(), nullable=False, server_default=sa.false()))
     connection = op.get_bind()
@@ -90,7 +94,6 @@ def upgrade():
 
 
 def downgrade():
-    op.drop_index('ix_sitting_former_event', 'sitting')
-    op.drop_column('sitting', 'former_event_id')
+    op.drop_table('sitting_former_event')
     op.drop_column('meeting_file', 'has_own_caption')
     op.drop_column('meeting_file', 'event_photograph_id')
