@@ -145,6 +145,14 @@ def test_theme_that_was_cleared_at_the_event_is_offered_once(day, in_db):
     assert (day.topic(), day.summary()) == ("", "")
 
 
+def test_event_without_a_theme_offers_none_to_its_new_record(day, in_db):
+    in_db(lambda: db.session.execute(update(MonthlyGuide).values(published_at=None)))
+    day.change_topic("")
+    day.tick_all()
+    day.begin()
+    assert ("地点" in day.summary(), "不写" in day.summary()) == (True, False)
+
+
 @pytest.mark.parametrize(("question", "value", "topic"), [("subjects", "防汛", "防汛"), ("no_subject", "subjects", "")])
 def test_recorders_own_answer_on_the_theme_stays(day, question, value, topic):
     day.begin()
