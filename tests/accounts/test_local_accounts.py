@@ -15,9 +15,9 @@ from tests.support.log import log_entries, logged
 from xiqiao.accounts.admin.actions import open_account
 from xiqiao.accounts.grants.queries import grants_of
 from xiqiao.accounts.grants.role_differences import heads_needing_account
+from xiqiao.accounts.lists import visible_accounts
 from xiqiao.accounts.local_accounts import has_seat
 from xiqiao.accounts.models import Account
-from xiqiao.accounts.queries import visible_accounts
 from xiqiao.accounts.settings import DENGBAO_MODE, OFFICE_KEEPS_ACCOUNTS
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.sheets.submissions import reopen_sheet

@@ -9,7 +9,7 @@ from tests.support.cast import unit
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.queries import visible_matters
+from xiqiao.matters.policy import visible_matters
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import of_units

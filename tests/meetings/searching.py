@@ -3,7 +3,8 @@
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.meetings.models import AgendaItem
-from xiqiao.meetings.queries import filter_records, visible_meetings, without_void
+from xiqiao.meetings.policy import visible_meetings
+from xiqiao.meetings.queries import filter_records, without_void
 from xiqiao.meetings.search.results import hits_of
 from xiqiao.meetings.search.terms import terms_of
 

@@ -16,7 +16,7 @@ from tests.support.cast import unit
 from tests.support.days import ago
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.meetings.queries import visible_meetings
+from xiqiao.meetings.policy import visible_meetings
 from xiqiao.organisation.models import Ending
 
 TABLE = """

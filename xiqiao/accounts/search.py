@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from flask import url_for
 from sqlalchemy import Select, or_
 
+from xiqiao.accounts.lists import visible_accounts
 from xiqiao.accounts.local_accounts import keeps_local_accounts
 from xiqiao.accounts.models import Account
-from xiqiao.accounts.queries import visible_accounts
 from xiqiao.core.authority import Person, verdict
 from xiqiao.core.search.conditions import find_rows, has_word, is_called
 from xiqiao.core.search.registry import Hit, finds

@@ -7,7 +7,8 @@ from xiqiao.core.authority import require
 from xiqiao.core.exceptions import RuleBroken
 from xiqiao.core.filters import text_argument
 from xiqiao.core.pages import render_page
-from xiqiao.meetings.queries import visible_meetings, without_void
+from xiqiao.meetings.policy import visible_meetings
+from xiqiao.meetings.queries import without_void
 from xiqiao.meetings.search.results import hits_of
 from xiqiao.meetings.search.terms import terms_of
 from xiqiao.meetings.views import RecordFilter

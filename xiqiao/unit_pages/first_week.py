@@ -12,9 +12,10 @@ from sqlalchemy import ColumnElement, and_, exists, func, select
 
 from xiqiao.accounts.grants.essential_roles import RoleUse, undelegated_grants, use_of
 from xiqiao.accounts.grants.queries import is_open_grant
+from xiqiao.accounts.lists import visible_accounts
 from xiqiao.accounts.local_accounts import is_left_to_office
 from xiqiao.accounts.models import Account, Grant
-from xiqiao.accounts.queries import STATES, visible_accounts
+from xiqiao.accounts.queries import STATES
 from xiqiao.core.authority import Person, may
 from xiqiao.core.clock import today
 from xiqiao.core.db import count_where, db, is_true

@@ -7,13 +7,13 @@ from tests.appraisal.rounds.helpers import LINES, indicator, moved_to, office, r
 from tests.support.cast import person
 from tests.support.helpers import cases
 from xiqiao.appraisal.models import StationState
+from xiqiao.appraisal.policy import visible_stations
 from xiqiao.appraisal.queries import judged_stations
 from xiqiao.appraisal.rounds.blockers import stage_warnings
 from xiqiao.appraisal.rounds.stages import Stage
 from xiqiao.appraisal.rounds.table_corrections import why_not_change_figures
 from xiqiao.appraisal.sheets.inapplicable import apply_indicator_again, declare_inapplicable, optional_indicators
 from xiqiao.appraisal.stations.actions import move_many, move_station
-from xiqiao.appraisal.stations.queries import visible_stations
 from xiqiao.appraisal.stations.self_scores import applicable_indicators, headings_of, self_totals, write_note
 from xiqiao.core.db import db
 

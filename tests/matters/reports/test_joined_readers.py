@@ -5,7 +5,7 @@ from tests.support.cast import person, unit
 from xiqiao.core.authority import verdict
 from xiqiao.core.db import db
 from xiqiao.matters.models import Matter
-from xiqiao.matters.queries import may_read_reporter_condition, visible_matters
+from xiqiao.matters.policy import may_read_reporter_condition, visible_matters
 from xiqiao.matters.reports.joining import separate
 
 

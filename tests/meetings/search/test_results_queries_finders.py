@@ -14,7 +14,8 @@ from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.demo.township import CAST
 from xiqiao.meetings.models import MeetingState, Task
-from xiqiao.meetings.queries import visible_meetings, without_void
+from xiqiao.meetings.policy import visible_meetings
+from xiqiao.meetings.queries import without_void
 from xiqiao.meetings.search.results import HITS_PER_PAGE, find_records, with_words
 from xiqiao.meetings.tasks.actions import note_progress
 

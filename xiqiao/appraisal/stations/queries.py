@@ -3,18 +3,17 @@
 from collections.abc import Sequence
 from datetime import date
 
-from sqlalchemy import Select, false, or_, select
-from sqlalchemy.orm import contains_eager, joinedload, selectinload
+from sqlalchemy import Select, select
+from sqlalchemy.orm import joinedload, selectinload
 
-from xiqiao.appraisal.models import Inapplicable, Judge, Round, Station, StationState
+from xiqiao.appraisal.models import Inapplicable, Round, Station
+from xiqiao.appraisal.policy import visible_stations
 from xiqiao.appraisal.stations.transitions import NEXT_IF_APPROVED
-from xiqiao.core.authority import Person, holds_any, may, require_user
+from xiqiao.core.authority import Person, may, require_user
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.core.roles import LOCAL, TOWN_READERS
+from xiqiao.core.roles import LOCAL
 from xiqiao.core.storage.statements import built_once
-from xiqiao.core.storage.tree_order import tree_order
-from xiqiao.organisation.models import Unit
 from xiqiao.resources.models import Place, PlaceKind
 from xiqiao.resources.queries import places
 
@@ -28,23 +27,6 @@ def places_to_enter(round_: Round) -> Sequence[Place]:
 def _places_not_entered(round_id: int, kind: PlaceKind, on: date) -> Select[Place]:
     entered_ids = select(Station.place_id).where(Station.round_id == round_id)
     return places(on).where(Place.kind == kind, Place.id.not_in(entered_ids))
-
-
-def visible_stations(person: Person) -> Select[Station]:
-    """Select the stations that this person may see.
-
-    The office and supervisors see all stations. Units see their own and those of their subunits. Judges see the
-    stations that take part in their rounds.
-    """
-    query = select(Station).join(Station.unit).order_by(tree_order(Unit.path), Station.id)
-    query = query.options(contains_eager(Station.unit), joinedload(Station.round))
-    if holds_any(person, TOWN_READERS):
-        return query
-    conditions = [Unit.path.startswith(path, autoescape=True) for path in person.reach(*LOCAL)]
-    if person.holds("judge"):
-        round_ids = select(Judge.round_id).where(Judge.account_id == person.id, Judge.left_at.is_(None))
-        conditions.append(Station.round_id.in_(round_ids) & (Station.state == StationState.QUALIFIED))
-    return query.where(or_(false(), *conditions))  # without a condition, no station is visible
 
 
 def visible_stations_in(round_: Round) -> Select[Station]:

@@ -21,6 +21,7 @@ from xiqiao.calendar.days.texts import last_evening, time_text_on
 from xiqiao.calendar.days.working_days import days_between, is_working_day
 from xiqiao.calendar.events.bookings import bookings, events_with
 from xiqiao.calendar.models import PUBLISHED_STATES, Audience, Event, event_to_invitee
+from xiqiao.calendar.policy import is_event_readable
 from xiqiao.calendar.settings import CAMPAIGN_LENGTH
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.clock import at_minute, today
@@ -187,7 +188,7 @@ def _events_with_invitees(viewer: Viewer, paths: tuple[str, ...]) -> Rows:
     member_ids = select(Member.id).where(Member.branch_id.in_(ids_inside(paths)))
     counts = select(invited.event_id, func.count().label("members")).where(invited.member_id.in_(member_ids))
     by_event = counts.group_by(invited.event_id).subquery()
-    events = select(Event, or_(viewer.may_see(), is_outreach()), by_event.c.members)
+    events = select(Event, or_(is_event_readable(viewer), is_outreach()), by_event.c.members)
     events = events.join(by_event, by_event.c.event_id == Event.id).where(
         Event.audience == Audience.INVITED,
         Event.state.in_(PUBLISHED_STATES),

@@ -14,8 +14,9 @@ from xiqiao.core.db import db
 from xiqiao.core.roles import LOCAL
 from xiqiao.core.storage.statements import Rows, built_once
 from xiqiao.meetings.models import Task
+from xiqiao.meetings.policy import is_owner
 from xiqiao.meetings.settings import TASKS_AHEAD
-from xiqiao.meetings.tasks.queries import is_due_by, is_owner
+from xiqiao.meetings.tasks.queries import is_due_by
 from xiqiao.meetings.tasks.selections import TASK_SELECTIONS, is_orphaned
 from xiqiao.meetings.tasks.targets import has_finished_target
 

@@ -2,22 +2,20 @@
 
 from datetime import date
 
-from sqlalchemy import ColumnElement, Select, and_, or_, select
+from sqlalchemy import ColumnElement, Select, and_, select
 from sqlalchemy.orm import joinedload, selectinload
 
 from xiqiao.calendar.days.working_days import Days, working_days_between
-from xiqiao.core.authority import Person, holds_any, may, require_user
+from xiqiao.core.authority import Person, may, require_user
 from xiqiao.core.db import db
 from xiqiao.core.display.formatting import day
-from xiqiao.core.roles import LOCAL, TOWN_READERS
 from xiqiao.meetings.models import Meeting, Task, TaskOwner
-from xiqiao.meetings.policy import is_from_criticism, is_insider
-from xiqiao.meetings.queries import NO_MEMBER, TASK_ORIGIN
+from xiqiao.meetings.policy import is_from_criticism, is_insider, is_owner, visible_tasks
+from xiqiao.meetings.queries import TASK_ORIGIN
 from xiqiao.meetings.records.snapshot import DONE
 from xiqiao.meetings.tasks.targets import has_finished_target
 from xiqiao.members.models import Member
 from xiqiao.members.register.queries import is_at, listed_members
-from xiqiao.organisation.queries import ids_inside
 
 #: Relations that a list shows.
 LISTED_TASK = joinedload(Task.unit), joinedload(Task.meeting).joinedload(Meeting.sitting)
@@ -27,19 +25,6 @@ WHOLE_TASK = (
     joinedload(Task.meeting).options(joinedload(Meeting.unit), selectinload(Meeting.attendance)),
     *TASK_ORIGIN,
 )
-
-
-def is_owner(person: Person) -> ColumnElement[bool]:
-    """SQL: the person has to do the task."""
-    return Task.owners.any(TaskOwner.member_id == (person.member_id or NO_MEMBER))
-
-
-def visible_tasks(person: Person) -> Select[Task]:
-    """Select the tasks that the person sees, by due date; tasks without one and closed tasks are last."""
-    tasks = select(Task).order_by(Task.closed_on.is_not(None), Task.due_on.is_(None), Task.due_on, Task.id)
-    if holds_any(person, TOWN_READERS):
-        return tasks
-    return tasks.where(or_(is_owner(person), Task.unit_id.in_(ids_inside(person.reach(*LOCAL)))))
 
 
 def listed_tasks(person: Person, *, is_closed: bool | None, only_own: bool, only_rectifying: bool) -> Select[Task]:

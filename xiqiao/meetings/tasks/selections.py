@@ -13,7 +13,8 @@ from xiqiao.core.roles import LOCAL
 from xiqiao.core.selections import NamedSelection, Selections
 from xiqiao.core.storage.statements import Rows
 from xiqiao.meetings.models import Task, TaskOwner
-from xiqiao.meetings.tasks.queries import is_due_by, is_owner, visible_tasks
+from xiqiao.meetings.policy import is_owner, visible_tasks
+from xiqiao.meetings.tasks.queries import is_due_by
 from xiqiao.members.models import Member
 from xiqiao.organisation.queries import ids_inside
 
