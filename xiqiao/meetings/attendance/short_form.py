@@ -4,6 +4,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
+from flask import request
+
 from xiqiao.core.http.ids import ticked_ids
 from xiqiao.meetings.attendance.actions import (
     AttendanceMark,
@@ -87,10 +89,30 @@ def ticked_sheet(meeting: Meeting) -> SheetForm:
 
 
 def ticked_marks(meeting: Meeting, form: SheetForm) -> list[AttendanceMark]:
-    """Return the posted marks of the people in a `ticked_sheet`."""
+    """Return the posted marks of the people in a `ticked_sheet`, and of those whose box 线上 has changed."""
     ticked_members = ticked_ids("ticked")
     lines = [line for line in meeting.attendance if person_field(line.member_id) in form]
-    return [_ticked_mark(meeting, line, form, is_ticked=line.member_id in ticked_members) for line in lines]
+    marks = [_ticked_mark(meeting, line, form, is_ticked=line.member_id in ticked_members) for line in lines]
+    online_marks = (mark for mark in _online_marks(meeting) if mark.member_id not in ticked_members)
+    return list({mark.member_id: mark for mark in (*marks, *online_marks)}.values())
+
+
+def _online_marks(meeting: Meeting) -> Iterator[AttendanceMark]:
+    """Yield 线上 for each new tick, and take it back for each removed one.
+
+    `replied_online` names those who came ticked for their reply. Without the tick, 其余到会 includes them.
+    """
+    online_ids = ticked_ids("online")
+    overruled_ids = ticked_ids("replied_online") if request.form.get("act", "").startswith("absent") else ()
+    seen_by_member = read_fingerprints(seen_fingerprints())
+    for line in meeting.attendance:
+        is_online = line.member_id in online_ids
+        was_online = presence_of_fingerprint(seen_by_member.get(line.member_id, "")) is Presence.ONLINE
+        if _means_present(meeting, line) or (is_online == was_online and line.member_id not in overruled_ids):
+            continue
+        is_open = line.member_id not in overruled_ids and unmarked(meeting.attendance)
+        presence = Presence.ONLINE if is_online else None if is_open else Presence.PRESENT
+        yield AttendanceMark(line.member_id, presence, note="" if line.presence is Presence.ABSENT else line.note)
 
 
 def _ticked_mark(meeting: Meeting, line: Attendance, form: SheetForm, *, is_ticked: bool) -> AttendanceMark:
