@@ -10,6 +10,8 @@ from xiqiao.documents.workbooks import Sheet, write_workbook
 from xiqiao.imports.formats.raw_sheets import RawSheet
 from xiqiao.organisation.data_sources import source_labels
 
+#: 依据 of an example. It is stored with the version.
+EXAMPLE_SOURCE = "系统自带的示例"
 _FOLDER = Path(__file__).parents[1] / "tables"
 
 
@@ -29,7 +31,7 @@ def example_table(category: Category) -> RubricDraft:
     sheet = RawSheet("考评表", is_hidden=False, rows=rows, merged=(), hidden_columns=(), is_cut=False)
     table = read_sheets([sheet], example_name(category), source_labels(), answers={})
     table.category = category
-    table.source = "系统自带的示例"
+    table.source = EXAMPLE_SOURCE
     return table
 
 
