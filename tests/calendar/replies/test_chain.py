@@ -84,7 +84,7 @@ def test_pasted_chat_list_does_not_overwrite_replies_that_members_gave_themselve
     key, feng = event.id, visitor("feng")
     path, text = f"/calendar/events/{key}", event_text(event) + "罗耀祥\n2. 李丽华 请假 带孙\n3. 黄国权\n4. 阿坤"
     page = feng.fill_in(f"{path}/replies", f"{path}/chain", status=200, text=text)
-    assert re.search("罗耀祥.*李丽华.*黄国权 （本人已回复请假）.*阿坤", page.words)
+    assert re.search("黄国权（本人已回复请假）.*阿坤.*已认出 参加 1 人 罗耀祥 请假 1 人 李丽华", page.words)
     assert replies(key) == {"黄国权": "请假住院"}
     feng.submit(page, f"{path}/chain", status=303, **{"member-3": member("何炳坤").id})
     assert replies(key) == {"罗耀祥": "参加", "何炳坤": "参加", "李丽华": "请假带孙", "黄国权": "请假住院"}
@@ -148,7 +148,8 @@ def test_marking_the_rest_of_a_chat_list_as_attending_skips_ambiguous_lines(visi
     text = "例 一组 张三\n1. 一组 关树根\n2. 李丽华[抱拳]\n3. 温家兴 ✗\n4. 罗耀祥 不去\n请假：\n1. 何炳坤"
     page = feng.fill_in(f"{path}/replies", f"{path}/chain", status=200, text=text)
     assert "其余 2 人选参加" in page
-    assert "还没有选：1. 一组 关树根；2. 李丽华[抱拳]。" in page
+    assert not re.search(r'name="answer-\d+"[^>]* checked', page.html)
+    assert "其余 1 人选参加" in feng.submit(page, f"{path}/chain", status=422, act=None, **{"answer-1": ""})
     page = feng.submit(page, f"{path}/chain", status=200, act="rest")
     assert replies(key) == {}
     feng.submit(page, f"{path}/chain", status=303)
@@ -167,7 +168,7 @@ def test_pasting_a_newer_chat_list_can_change_a_reply_from_attending_to_excused(
     text = "1. 关树根\n2. 李丽华 请假 发烧\n3. 麦小苗\n4. 何炳坤\n5. 麦小苗 临时有事请假\n" + "\n".join(open_lines)
     page = feng.post(path, text=text, from_list="y")
     assert "有变化：李丽华由参加改为请假；麦小苗由参加改为请假。" in page
-    assert f"不选就不登记：{'；'.join(open_lines)}。" in page
+    assert re.search(f"{'.*'.join(open_lines)}.*已认出.*4 处要选", page.words)
     assert f"还有 4 行没有登记：{'；'.join(open_lines)}。" in feng.open(feng.submit(page, path).location)
     leaves = {"李丽华": "请假发烧", "麦小苗": "请假临时有事", "郭美玲": "请假"}
     assert replies(key) == dict.fromkeys(("关树根", "何炳坤", "罗耀祥"), "参加") | leaves
@@ -177,7 +178,13 @@ def test_chat_line_with_a_longer_name_shows_whom_it_takes(visitor):
     enrol("陈明", short="东一")
     path, feng = f"/calendar/events/{published(wants_reply=True).id}/chain", visitor("feng")
     for line in ("陈明亮 请假 住院", "陈明亮因病请假", "黄陈明 请假", "陈明亮", "陈明"):
-        assert ("<b>陈明</b>" in feng.post(path, status=200, text=f"1. {line}")) == (line != "陈明"), line
+        assert f"陈明 1. {line}" in feng.post(path, status=200, text=f"1. {line}").words, line
+
+
+def test_unclear_line_of_a_member_whom_another_line_enters_stays_in_sight(visitor):
+    path = f"/calendar/events/{published(wants_reply=True).id}/chain"
+    page = visitor("feng").post(path, status=200, text="1. 关树根\n2. 关树根 去不了")
+    assert re.search("去不了（另一行已选参加）.*已认出", page.words)
 
 
 def test_newer_reply_of_the_clerks_namesake_is_not_overwritten_unseen(visitor, in_db):

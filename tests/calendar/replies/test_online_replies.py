@@ -25,7 +25,7 @@ def test_rest_of_a_chain_leaves_out_away_members_and_lines_about_online(visitor,
     text = f"{event_text(event)} 温家兴\n2. 何炳坤 线上参加\n3. {AWAY} 在广州打工\n4. 李丽华 我线上听\n5. 潘秀珍 带水"
     text += "\n6. 罗耀祥 线上参加？"
     check = feng.fill_in(f"{path}/replies", f"{path}/chain", text=text, status=200)
-    assert (f"{AWAY} （外出）" in check.words, 'value="online"' in check) == (True, bool(online))
+    assert ("在广州打工（外出）" in check.words, 'value="online"' in check) == (True, bool(online))
     feng.submit(feng.submit(check, f"{path}/chain", act="rest", status=200), f"{path}/chain", status=303)
     assert labels(event) == {"温家兴": "参加", "潘秀珍": "参加", **entered}
 

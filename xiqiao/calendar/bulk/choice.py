@@ -61,9 +61,7 @@ class EventChoice(EventFilter):
 def plannable_events() -> Select[Event]:
     """Select the events that this person may plan."""
     viewer = viewer_of(require_user())
-    return (
-        select(Event).where(viewer.may_edit()).order_by(Event.day, Event.starts_at, Event.id)
-    )
+    return select(Event).where(viewer.may_edit()).order_by(Event.day, Event.starts_at, Event.id)
 
 
 def plannable_events_by_ids(event_ids: Iterable[int]) -> Select[Event]:
