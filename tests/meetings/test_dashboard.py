@@ -183,15 +183,6 @@ def test_dashboard_lists_a_reopened_record_separately_from_other_drafts(as_recor
     assert {line[-1] for line in lines(person("hebo"), "确认")} == {due, tuesday}, "a new correction is not late"
 
 
-def test_dashboard_asks_for_the_previous_yearbook_with_a_deadline_of_january_10(as_recorder, person):
-    for short in ("东一", "西一"):
-        final(short, LAST)
-    title, due = f"请报送{LAST.year}年支部工作手册", date(LAST.year + 1, 1, 10)
-    assert lines(person("feng"), "报送手册") == [(title, "东一", f"/meetings/books/4?year={LAST.year}", due)]
-    count = f"2 个支部未报送{LAST.year}年支部工作手册"
-    assert lines(person("lin"), "查看") == [(count, "东一、西一", f"/meetings/books?year={LAST.year}&missing=y", None)]
-
-
 def test_due_task_moves_to_the_dashboard_of_the_branch_when_its_owner_dies(as_recorder, person):
     meeting = started()
     for owners, days in (("何炳坤、李丽华", 7), ("何炳坤", 8), ("李丽华", 1), ("何炳坤", 0), ("何炳坤", 0), ("甲", 0)):

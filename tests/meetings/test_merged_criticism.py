@@ -1,7 +1,5 @@
 """Criticism that was final under one branch gets no readers through a merger."""
 
-from datetime import timedelta
-
 import pytest
 
 from tests.meetings.editor.clerk import Clerk
@@ -9,7 +7,7 @@ from tests.meetings.helpers import loaded
 from tests.organisation.helpers import end
 from tests.support.actions import confirm, reopen
 from tests.support.cast import person, unit
-from tests.support.days import ago, stop_clock
+from tests.support.days import ago
 from xiqiao.accounts.grants.actions import give_grant
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now, today
@@ -87,25 +85,3 @@ def test_former_clerk_reads_the_criticism_again_after_an_undo(visitor, in_db):
     in_db(lambda: merge(2))
     in_db(lambda: undo_ending(unit("东一"), by=person("lin"), at=now()))
     assert reads_and_finds(visitor("feng")) == (True, True)
-
-
-def test_submitted_yearbook_with_a_groups_criticism_stays_closed_after_a_merger(visitor, lin, in_db):
-    year = in_db(lambda: record("第一小组", "group_meeting").day.year)
-    lin.post(f"/meetings/books/4/submission?year={year}", status=303)
-    with in_db:
-        reopen(loaded(1), "更正")
-        loaded(1).sitting.items[-1].is_criticism = True
-    in_db(lambda: merge(2))
-    visitor("liang").open(f"/meetings/books/4/submission.docx?year={year}", status=403)
-
-
-def test_yearbook_stays_open_if_the_group_joined_after_its_submission(visitor, lin, in_db, monkeypatch):
-    year = in_db(lambda: record("第一小组", "group_meeting").day.year)
-    path = f"/meetings/books/{in_db(lambda: unit('东二').id)}/submission"
-    lin.post(f"{path}?year={year}", status=303, empty="y")
-    stop_clock(monkeypatch, now() + timedelta(days=3))
-    with in_db:
-        reopen(loaded(1), "更正")
-        loaded(1).sitting.items[-1].is_criticism = True
-    in_db(lambda: merge(1))
-    assert visitor("liang").client.get(f"{path}.docx?year={year}", buffered=True).status_code == 200

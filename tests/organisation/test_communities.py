@@ -127,7 +127,7 @@ def test_merger_form_says_which_units_it_offers(visitor, in_db):
     assert ("樵园社区" in east, "请选它下面的一个支部" in east) == (False, True)
 
 
-def test_office_and_village_submit_the_yearbook_of_a_merged_branch(visitor, in_db):
+def test_office_and_village_open_the_yearbook_of_a_merged_branch(visitor, in_db):
     with in_db:
         key = unit("东二").id
         end(unit("东二"), unit("东一"), on=ago(1))
@@ -135,8 +135,7 @@ def test_office_and_village_submit_the_yearbook_of_a_merged_branch(visitor, in_d
     for login in ("lin", "wen"):
         person = visitor(login)
         assert path in person.open(f"/units/{key}")
-        page = person.open(f"{path}?year={ago(1).year}")
-        person.submit(page, f"{path}/submission?year={ago(1).year}", status=303)
+        assert "东二" in person.open(f"{path}/book?year={ago(1).year}")
     visitor("feng").open(path, status=403)
 
 

@@ -1,18 +1,23 @@
 """A move or merger of units changes no earlier year's figures."""
 
 import re
+from dataclasses import replace
 from datetime import date
 
 import pytest
 
 from tests.meetings.duties.helpers import final
+from tests.meetings.helpers import at, kinds_of
 from tests.meetings.papers.helpers import sheets_in
 from tests.members.people import enrol, probationer
 from tests.organisation.helpers import branch, change, end, move
-from tests.support.cast import unit
+from tests.support.cast import account, unit
+from tests.support.days import stop_clock
 from tests.support.visitor import links_on
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.dates import year_span
+from xiqiao.meetings.external.actions import record_brief
+from xiqiao.meetings.records.creation import Outline
 from xiqiao.meetings.yearbook.figures import YearFigures
 from xiqiao.members.register.roll_queries import roll
 from xiqiao.organisation.actions import create_unit
@@ -86,3 +91,26 @@ def test_correction_cannot_put_a_unit_below_one_that_was_below_it(in_db, lin):
     lin.open(f"/meetings/books/1?year={YEAR}")
     assert "乙以前在甲下面" in response
     lin.fill_in(path, since=today(), **values)
+
+
+def test_merger_leaves_last_years_book_and_lists_of_both_branches(in_db, visitor, monkeypatch):
+    def papers():
+        pages = ("book", "rectification", "archive-list")
+        return [lin.open(f"/meetings/books/{key}/{page}?year={YEAR}").words for key in ids for page in pages]
+
+    with in_db:
+        ids = [branch(name, "樵东村", UnitKind.COOPERATIVE_BRANCH, enabled_on=date(YEAR, 1, 1)).id for name in "甲乙"]
+        for name in "甲乙":
+            enrol(f"{name}老", short=name)
+            for group in (f"{name}东", f"{name}西"):
+                create_unit(UnitKind.PARTY_GROUP, f"{group}党小组", group, unit(name))
+            outline = Outline("夜学", kinds_of("group_meeting"), [unit(f"{name}东")], at(date(YEAR, 6, 8)))
+            record_brief(
+                replace(outline, expected=5, present=4, kept_at="柜"), is_another=True, by=account("lin"), at=now()
+            )
+    stop_clock(monkeypatch, now())
+    lin = visitor("lin")
+    before = papers()
+    in_db(lambda: end(unit("甲"), unit("乙"), on=date(YEAR + 1, 1, 10)))
+    assert ["夜学" in words for words in before] == [True, False, True] * 2
+    assert papers() == before

@@ -7,6 +7,7 @@ from lxml import html
 
 from tests.meetings.helpers import committed, started
 from tests.meetings.ready import ALL_ANSWERED, made_ready, page_called
+from tests.meetings.yearbook.helpers import submitted
 from tests.support.actions import confirm
 from tests.support.cast import account, unit
 from tests.support.days import ago
@@ -57,21 +58,9 @@ def test_third_download_is_refused_with_a_link_to_try_again(visitor, in_db, url)
         assert feng.client.get(url("/book.docx")).data.startswith(b"PK")
 
 
-def test_refused_submission_stores_nothing_and_the_same_form_works_later(visitor, url):
+def test_workbook_print_page_pictures_and_submitted_file_need_no_slot(visitor, in_db, url):
     feng = visitor("feng")
-    fields = feng.open(url()).form(url("/submission"))["fields"]
-    with both_slots_taken():
-        response = feng.client.post(url("/submission"), data=fields, headers={"HX-Request": "true"})
-    assert response.status_code == 503
-    assert BUSY in response.text
-    feng.open(url("/submission.docx"), status=404)
-    feng.client.post(url("/submission"), data=fields)
-    assert feng.client.get(url("/submission.docx"), buffered=True).status_code == 200
-
-
-def test_workbook_print_page_pictures_and_submitted_file_need_no_slot(visitor, url):
-    feng = visitor("feng")
-    feng.fill_in(url(), url("/submission"))
+    in_db(lambda: submitted("东一", ago(3).year))
     with both_slots_taken():
         (picture,) = html.fromstring(feng.open(url("/book")).html).xpath("//main//img/@src")
         for path in (picture, url("/book.xlsx"), url("/submission.docx")):

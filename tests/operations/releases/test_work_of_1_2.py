@@ -50,8 +50,8 @@ def test_old_draft_becomes_final_with_its_head_printed_once(visitor, in_db):
     assert in_db(first_error) is None
 
 
-def test_submitted_yearbook_keeps_its_content_and_its_readers(visitor):
-    for login in ("feng", "lin", "liang", "ji"):
+def test_submitted_yearbook_keeps_its_content_for_the_branch_and_the_office(visitor):
+    for login in ("feng", "lin"):
         with visitor(login).client.get("/meetings/books/4/submission.docx?year=2026") as response:
             assert sha256(response.data).hexdigest() == YEARBOOK_DIGEST, login
 

@@ -1,4 +1,4 @@
-"""报送 of 支部工作手册: kept as it was handed in, and what is missing in a list that compares nobody."""
+"""The page of a year: the year that it opens on, and the files that a branch once submitted."""
 
 from datetime import date, timedelta
 
@@ -6,7 +6,9 @@ import pytest
 
 from tests.meetings.duties.helpers import begin, final
 from tests.meetings.ready import finalised
+from tests.meetings.yearbook.helpers import submitted
 from tests.support.cast import unit
+from tests.support.log import log_entries
 from xiqiao.core.clock import today
 from xiqiao.documents.blocks import Heading
 from xiqiao.meetings.yearbook.content import Yearbook
@@ -42,3 +44,18 @@ def test_list_of_meetings_names_the_group_on_paper(context):
         table = blocks[blocks.index(Heading("四、会议总表")) + 1]
         assert ["党小组会（第一小组）" in row for row in table.rows] == [False, True]
         assert "东一" not in str(table.rows)
+
+
+def test_newest_submitted_file_opens_only_for_the_branchs_own_staff_and_the_office(visitor, in_db):
+    with in_db:
+        for short, year, content in (("东一", YEAR, b"old"), ("东一", YEAR, b"new"), ("东一", YEAR + 1, b"next")):
+            submitted(short, year, content)
+    path = f"/meetings/books/4/submission.docx?year={YEAR}"
+    for login, reads in {"feng": True, "zhou": True, "wen": False, "liang": False, "ji": False}.items():
+        reader = visitor(login)
+        page = reader.open(f"/meetings/books/4?year={YEAR}")
+        assert "2026年12月27日" in page.words.partition("报送过一份")[0][-30:], login
+        assert ("报送的手册（Word）" in page, "请向党建办要" in page, "打印手册" in page) == (reads, not reads, True)
+        assert (reader.client.get(path, buffered=True).data == b"new") == reads, login
+    assert len(in_db(lambda: log_entries("access.submitted_book_read"))) == 2
+    assert "报送" not in visitor("feng").open(f"/meetings/books/4?year={YEAR - 1}")
