@@ -18,6 +18,7 @@ from tests.matters.telling import (
     rated,
     receipt_url,
     refusal,
+    rejected,
     reported,
     taken_up_again,
     undone,
@@ -66,12 +67,12 @@ def called_finished(office, receipts):
 @pytest.mark.both_engines
 def test_all_pages_agree_through_project_join_rejection_and_reopening(visitor, context):
     office = visitor("zhou")
-    plain, built, rejected, joining = reports = [report(title) for title in TITLES]
+    plain, built, refused, joining = reports = [report(title) for title in TITLES]
     receipts = {matter.title: receipt_url(matter) for matter in reports}
     leak = reported("山塘渗漏")
-    project_ids = [proposed(matter).id for matter in (built, rejected, leak)]
+    project_ids = [proposed(matter).id for matter in (built, refused, leak)]
     joined(load(leak.id), load(joining.id))
-    for matter in (plain, built, rejected, joining):
+    for matter in (plain, built, refused, joining):
         closed(matter)
     assert called_finished(office, receipts) == TITLES[:1]
     assert "已转重点项目 一件小事解决不了" in office.open(receipts["塘基冒水"]).words
@@ -180,6 +181,40 @@ def test_reopening_unlinks_a_refused_project_for_good_unless_it_is_undone(contex
     taken_up_again(load(project.id))
     choose_all_projects(now())
     assert (load(matter.id).state, load(matter.id).project_id) == (MatterState.DONE, None)
+
+
+def test_answer_after_the_refusal_of_the_project_finishes_the_report_with_its_rating(context):
+    matter = report("想建篮球场")
+    dropped(proposed(matter))
+    assert done(load(matter.id)).is_open
+    assert rated(load(matter.id)).state is MatterState.DONE
+
+
+def test_answer_before_the_refusal_finishes_nothing_but_the_next_one_does(context):
+    matter = report("想建篮球场")
+    project = proposed(matter)
+    done(load(matter.id))
+    dropped(load(project.id))
+    assert rated(load(matter.id)).state is MatterState.ESCALATED
+    rejected(undone(load(matter.id)))
+    assert closed(matter).state is MatterState.DONE
+
+
+def test_undone_answer_links_the_refused_project_again(context):
+    matter = report("想建篮球场")
+    project = dropped(proposed(matter))
+    assert undone(done(load(matter.id))).project_id == project.id
+    taken_up_again(load(project.id))
+    assert closed(matter).state is MatterState.ESCALATED
+
+
+def test_report_offers_no_dropping_until_its_project_is_refused(visitor, in_db):
+    with in_db:
+        key = report("想建篮球场").id
+        project_id = proposed(load(key)).id
+    assert f"/matters/{key}/closing" not in visitor("wen").open(f"/matters/{key}").html
+    in_db(lambda: dropped(load(project_id)))
+    assert f"/matters/{key}/closing" in visitor("wen").open(f"/matters/{key}").html
 
 
 def test_reopening_keeps_a_project_that_goes_on(context):

@@ -11,7 +11,7 @@ from sqlalchemy import text
 
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import loaded, started
-from tests.meetings.ready import made_ready
+from tests.meetings.ready import made_ready, with_pages
 from tests.meetings.village import open_account
 from tests.members.people import enrol
 from tests.support.actions import confirm, void
@@ -24,9 +24,12 @@ from xiqiao.meetings.models import CRITICISM, MINUTES
 from xiqiao.meetings.proposals.answers import answer_criticism
 from xiqiao.meetings.proposals.questions import criticism_stamp
 from xiqiao.meetings.records.items import write_item
+from xiqiao.meetings.workflow.sheets import ids_with_current_sheet
 from xiqiao.operations.schema import MIGRATIONS
 from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.models import Unit, UnitKind
+
+CRITICAL = "大家批评某同志酒后打人。"
 
 
 @stored_once
@@ -41,6 +44,18 @@ def begin():
     write_item(meeting, item, {"text": "租金迟了两个月才入账。"}, version=item.version, by=person("liang"), at=now())
     for key in range(1, 5):
         loaded(key).ask_again(CRITICISM)
+
+
+def write(login, words):
+    meeting = loaded(1)
+    item = meeting.sitting.minutes
+    write_item(meeting, item, {"text": words}, version=item.version, by=person(login), at=now())
+
+
+def begin_critical(writer="liang"):
+    """Begin the records, and let this account write a text that seems critical."""
+    begin()
+    write(writer, CRITICAL)
 
 
 def press(presses):
@@ -123,6 +138,110 @@ def test_page_says_whose_yes_keeps_the_text_closed(visitor, in_db):
     assert "东一记为有批评意见" in deng.page
     assert "没有 东一记为有，限本支部和党建办查看" in deng.press("没有", "criticism").page.words
     assert "才入账" not in visitor("ji").open("/meetings/2")
+
+
+@pytest.mark.parametrize(
+    ("writer", "presses", "answers", "is_closed"),
+    [
+        ("liang", "feng1没有 deng2没有", "无无问问", True),
+        ("liang", "liang3没有 deng2没有", "问无无无", True),
+        ("liang", "liang3没有 deng2没有 feng1没有", "无无无无", False),
+        ("liang", "feng1没有 deng2没有 zhou3没有 zhou4没有", "无无无无", False),
+        ("feng", "deng2没有", "问无问问", True),
+        ("feng", "feng1没有", "无问无无", True),
+        ("feng", "feng1没有 deng2没有", "无无无无", False),
+        ("feng", "feng1有 deng2没有", "有无有有", True),
+        ("feng", "feng1有 deng2没有 feng1没有", "无问无无", True),
+    ],
+)
+def test_critical_text_waits_for_every_record_and_its_writer_answers_for_those_without_staff(
+    context, writer, presses, answers, is_closed
+):
+    begin_critical(writer)
+    press(presses)
+    assert outcome() == (answers, is_closed)
+
+
+@pytest.mark.parametrize(("first", "stale"), [("feng1有", 1), ("zhou1有", 2)])
+def test_no_from_a_page_that_was_opened_before_a_yes_is_refused(context, first, stale):
+    begin_critical()
+    stamp, version = criticism_stamp(loaded(stale)), loaded(stale).sitting.minutes.version
+    press(first)
+    with pytest.raises(RuleBroken, match="刚刚改过"):
+        answer_criticism(loaded(stale), is_criticism=False, stamp=stamp, by=person("zhou"))
+    assert outcome() == ("有问问问", True)
+    assert loaded(stale).sitting.minutes.version > version  # nor can that page untick the item
+
+
+@pytest.mark.parametrize("presses", ["feng1没有", "feng1没有 deng2没有"])
+def test_new_critical_words_ask_everybody_again(context, presses):
+    begin_critical("feng")
+    press(presses)
+    write("deng", f"{CRITICAL}又批评了另一位同志。")
+    press("deng2没有")
+    assert outcome()[1]
+    assert not loaded(1).has_answered(CRITICISM)
+
+
+def test_second_critical_sentence_closes_a_shared_item_with_a_box_and_unticking_does_not_open_it(context):
+    def change(**values):
+        write_item(meeting, item, values, version=item.version, by=person("zhou"), at=now())
+
+    meeting = started("东一", "东二", headings=["发言"])
+    [item] = meeting.sitting.items
+    change(text=CRITICAL)
+    press("zhou1没有")
+    assert not item.is_criticism
+    change(text=f"{CRITICAL}又批评了另一位同志。")
+    with pytest.raises(RuleBroken, match="各份记录都答“没有”"):
+        change(is_criticism=False)
+    assert item.is_criticism
+
+
+def test_file_that_is_added_while_the_text_waits_needs_a_new_answer_of_its_record_alone(context):
+    begin_critical()
+    press("feng1没有 liang3没有")
+    with_pages(loaded(1), "记录本.jpg")
+    press("deng2没有")
+    assert outcome() == ("问无无无", True)
+
+
+def test_voiding_an_unanswered_record_opens_nothing_but_a_new_no_does(context):
+    begin_critical("feng")
+    press("feng1没有")
+    void(loaded(2), "没有参加")
+    assert outcome() == ("无问无无", True)
+    press("feng1没有")
+    assert outcome() == ("无问无无", False)
+
+
+def test_record_becomes_final_without_waiting_and_opens_with_the_last_no(visitor, in_db):
+    def outsider_reads():
+        return {
+            "酒后打人" in visitor("ji").open(f"/meetings/1{page}") for page in ("", "/versions/1", "/documents/record")
+        }
+
+    with in_db:
+        begin_critical("feng")
+        press("feng1没有")
+    assert "东二还没有回答" in visitor("feng").open("/meetings/1/minutes")
+    in_db(lambda: confirm(made_ready(loaded(1))))
+    assert "东二还没有回答" in visitor("feng").open("/meetings/1")
+    assert outsider_reads() == {False}
+    in_db(lambda: press("deng2没有"))
+    assert outsider_reads() == {True}
+
+
+def test_last_no_leaves_a_printed_sheet_valid(visitor, in_db):
+    with in_db:
+        begin_critical("feng")
+        press("feng1没有")
+        made_ready(loaded(1))
+    Clerk(visitor("feng"), "/meetings/1/minutes").press("打印送签")
+    with in_db:
+        assert ids_with_current_sheet((1,))
+        press("deng2没有")
+    assert in_db(lambda: (outcome()[1], list(ids_with_current_sheet((1,))))) == (False, [1])
 
 
 def migrate_shared_answer():
