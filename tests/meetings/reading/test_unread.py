@@ -5,6 +5,9 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from tests.meetings.reading.examples import HELD
+from xiqiao.meetings.attendance.models import Attendance
+from xiqiao.meetings.models import MINUTES, AgendaItem
+from xiqiao.meetings.proposals.questions import RecordText
 from xiqiao.meetings.reading import marks
 from xiqiao.meetings.reading.head import (
     count_heads,
@@ -275,3 +278,45 @@ def test_one_more_absentee_or_candidate_changes_the_result_or_ends_the_single_pr
 def test_head_count_or_list_of_those_present_is_understood_whole_or_asked(words, is_understood):
     text = f"地点：祠堂\n{words}\n一、观看视频。其中一段讲防汛。"
     assert (unread_presence(head_of(text), NAMES, marks.sentences_in(text)) == []) == is_understood
+
+
+def afar(text):
+    lines = [Attendance(name=name, is_expected=True, is_entitled=True) for name in NAMES]
+    return RecordText(None, [AgendaItem(title=MINUTES, text=text, decision="")], lines).unread_presence
+
+
+@pytest.mark.parametrize(
+    ("before", "words", "after"),
+    [
+        ("", "地点：腾讯会议", "\n应到8人，实到8人\n一、讨论麦明同志转正。"),
+        ("", "会议以视频方式召开", "。应到8人，实到8人。大家学习了文件。"),
+        ("应到8人，实到8人。", "罗耀祥、梁小红通过视频参会", "。\n一、学习文件。"),
+        ("应到8人，实到8人\n", "会议方式：视频会议", ""),
+        ("应到8人，实到8人\n", "会议形式：线上（腾讯会议）", "\n一、学习文件。"),
+        ("应到8人，实到8人。", "罗耀祥在工地上收看", "。\n一、学习文件。"),
+        ("应到8人，实到8人。", "罗耀祥在工地上收看", "。大家学习了文件。"),
+        ("应到8人，实到8人。", "有2人在分会场", "。\n1.学习文件。"),
+        ("应到8人，实到8人\n", "备注：罗耀祥在工地上收看", "\n一、学习文件。"),
+        ("应到8人，实到8人\n", "会议号 123 456 789", "\n一、学习文件。"),
+        ("应到8人，实到8人\n一、学习文件。\n", "注：罗耀祥通过视频参会", "。"),
+        ("应到8人，实到8人\n一、学习文件。\n", "罗耀祥通过钉钉会议系统在线参加", "。"),
+    ],
+)
+def test_words_on_joining_from_afar_are_quoted_instead_of_taking_the_head_count(before, words, after):
+    assert any(words in sentence for sentence in afar(before + words + after))
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "地点：远程教育室\n应到8人，实到8人\n一、学习文件。",
+        "会议议题：观看警示教育视频\n应到8人，实到8人\n一、学习文件。",
+        "联系电话：86881234\n应到8人，实到8人\n一、学习文件。",
+        "应到8人，实到8人\n一、传达区视频会议精神。",
+        "应到8人，实到8人\n一、学习。观看视频后大家发言。",
+        "应到8人，实到8人。罗耀祥传达了镇里的通知，说要用微信缴费。",
+        "应到8人，实到8人\n1、罗耀祥上党课。",
+    ],
+)
+def test_ordinary_words_leave_the_head_count_alone(text):
+    assert afar(text) == []
