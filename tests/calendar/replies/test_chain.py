@@ -181,12 +181,6 @@ def test_chat_line_with_a_longer_name_shows_whom_it_takes(visitor):
         assert f"陈明 1. {line}" in feng.post(path, status=200, text=f"1. {line}").words, line
 
 
-def test_unclear_line_of_a_member_whom_another_line_enters_stays_in_sight(visitor):
-    path = f"/calendar/events/{published(wants_reply=True).id}/chain"
-    page = visitor("feng").post(path, status=200, text="1. 关树根\n2. 关树根 去不了")
-    assert re.search("去不了（另一行已选参加）.*已认出", page.words)
-
-
 def test_newer_reply_of_the_clerks_namesake_is_not_overwritten_unseen(visitor, in_db):
     with in_db:
         account("feng").name = "何炳坤"

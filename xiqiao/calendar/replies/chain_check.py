@@ -64,12 +64,12 @@ class ChainCheck:
         self._names = dict(zip(people, names_of(people).splitlines(), strict=True))
         self._away_ids = away_ids_on(event.day)
         self._kinds = [kind for kind in ReplyKind if event.online or kind is not ReplyKind.ONLINE]
-        self._chosen = chosen = {member: answer for member, (answer, _) in chosen_answers(rows).items()}
+        chosen = {member: answer for member, (answer, _) in chosen_answers(rows).items()}
         self.open_lines = list[ShownLine]()
         self.understood_lines = list[ShownLine]()
         for number, row in enumerate(rows):
             if not row.line.is_remark:
-                is_open = row.member is None or row.answer is None
+                is_open = row.member not in chosen
                 (self.open_lines if is_open else self.understood_lines).append(self._line(number, row, is_open=is_open))
         self.remarks = "\n".join(row.line.text for row in rows if row.line.is_remark)
         self.rest_count = len({row.member for row in rows if row.is_rest})
@@ -91,8 +91,6 @@ class ChainCheck:
         only = row.people[0] if len(row.line.member_ids) == 1 else None
         if only:
             label, note = self._names[only], self._note(only)
-            if is_open and only in self._chosen:
-                note += f"（另一行已选{self._chosen[only].label}）"
         elif row.line.member_ids:
             label, note = "有同名的", ""
         else:
