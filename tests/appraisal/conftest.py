@@ -1,7 +1,10 @@
 import pytest
 
+from tests.appraisal.own_tables import ANSWERS
 from tests.appraisal.results.helpers import announced
 from tests.appraisal.rounds import helpers as rounds
+from tests.appraisal.short import UNITS
+from xiqiao.core.db import db
 
 
 @pytest.fixture(autouse=True)
@@ -28,3 +31,13 @@ def scoring_with_figures(in_db):
     """Round 1 is being scored at stations 1 to 3. The id of each indicator is its number."""
     rounds.FIGURES["东二"] = (11, 12, ("三月党员大会",))
     in_db(rounds.scoring)
+
+
+@pytest.fixture
+def answers(in_db):
+    """Return what an uploaded table is asked, with three stations and five judges."""
+    with in_db:
+        places = [str(rounds.place_of(unit).id) for unit in UNITS]
+        judges = [str(rounds.judge_account(login).id) for login in rounds.JUDGES]
+        db.session.commit()
+    return {**ANSWERS, "places": places, "judges": judges}

@@ -12,10 +12,11 @@ from tests.support import engines
 from tests.support.cast import one, person, unit
 from tests.support.days import stop_clock
 from tests.support.visitor import Visitor, links_on
-from xiqiao.appraisal.rubrics.models import Category
+from xiqiao.appraisal.rubrics.indicators import IndicatorKind
+from xiqiao.appraisal.rubrics.models import Category, Indicator
 from xiqiao.appraisal.sheets.entries import save_entries
 from xiqiao.appraisal.sheets.marks import MarkEntry
-from xiqiao.appraisal.sheets.models import ScoreSheet, SheetState
+from xiqiao.appraisal.sheets.models import Mark, ScoreSheet, SheetState
 from xiqiao.appraisal.sheets.queries import indicators_to_mark, whole_sheets
 from xiqiao.appraisal.sheets.seats import why_not_score
 from xiqiao.appraisal.sheets.submissions import missing_on, submit_sheet
@@ -100,6 +101,11 @@ def check_stars():
     submitted = db.session.scalars(whole_sheets().where(ScoreSheet.state == SheetState.SUBMITTED)).all()
     assert all(missing_on(sheet) == ([], []) for sheet in submitted), "written in bulk, yet fit to be submitted"
     assert not any(why_not_score(sheet.station, sheet.judge) for sheet in submitted)
+    losses = db.session.execute(select(Mark, Indicator).join(Indicator).where(Mark.points < Indicator.most)).all()
+    assert not any(indicator.way == "系统数据" for _, indicator in losses)
+    for mark, indicator in losses:
+        if indicator.kind is IndicatorKind.DEDUCT:
+            assert mark.points == max(0, indicator.most - len(mark.reason.split("；")) * indicator.scale.per)
     records = present_records()
     stars = {
         category: Counter(record.star for record in records if record.station.round.category is category)

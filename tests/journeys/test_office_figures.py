@@ -34,7 +34,7 @@ def test_office_enters_figures_for_a_hundred_stations_with_one_paste(walker, hou
     for level, threshold in ((5, "90"), (4, "80"), (3, "70")):
         lin.page.locator(f"#threshold_{level}").fill(threshold)
     lin.page.locator("#quota_5").fill("30%")
-    for label, figure in (("加分上限", "10"), ("减分上限", "20"), ("最少评委数", "3")):
+    for label, figure in (("加分上限", "10"), ("减分上限", "20"), ("总分上限", "不限"), ("最少评委数", "3")):
         lin.fill(label, figure)
     lin.page.get_by_text("全部评委平均", exact=True).click()
     lin.sees("100 个站点的 30% 是 30 个，小数舍去")

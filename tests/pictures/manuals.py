@@ -142,7 +142,7 @@ def _begin_round(browser: Browser, base_url: str, camera: Camera) -> None:
         page.get_by_label("没有账号的评委，第 1 名").first.fill("杜春晖")
         start = page.get_by_role("button", name="开始评分")
         stations = page.locator("fieldset[data-of=站点]").first
-        stars = page.locator("[data-star]").first
+        stars = page.locator(".rule-summary").first
         camera.shoot("appraisal-3", control(page, "考评表预览"), stations, control(page, "添加评委"), stars, start)
         press(page, "开始评分")
         camera.shoot("appraisal-4", control(page, "制发评委条"))

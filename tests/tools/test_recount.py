@@ -4,13 +4,17 @@ import ast
 import json
 import subprocess
 import sys
+from decimal import Decimal
+from fractions import Fraction
 from functools import lru_cache
 
 import pytest
 
 from tests.appraisal.random_rounds import random_case
 from tests.tools.scripts import load_script
-from xiqiao.appraisal.results.ledger import FORMAT, ledger_of, outcomes_of
+from xiqiao.appraisal.results.ledger import FORMAT, Case, CaseStation, Extra, ledger_of, outcomes_of
+from xiqiao.appraisal.results.scoring import Item
+from xiqiao.appraisal.rounds.rules import NO_CAP, RoundRules, Star
 from xiqiao.config import ROOT
 
 TOOL = ROOT / "tools/recount.py"
@@ -98,6 +102,20 @@ def test_ledger_in_an_older_format_is_refused_with_a_message(tmp_path):
     done = run_tool(path)
     assert (done.returncode, done.stdout) == (1, "")
     assert "xiqiao-ledger/1" in done.stderr
+
+
+@pytest.mark.parametrize(
+    ("caps", "version"),
+    [({}, 3), ({"total_cap": Decimal(100)}, 4), ({"total_cap": Decimal(102)}, 3), ({"bonus_cap": NO_CAP}, 4)],
+)
+def test_only_a_ledger_that_an_older_tool_would_miscount_has_the_newer_format(caps, version):
+    bonus = Extra("bonus", Decimal(3), "获奖", "2026-1")
+    station = CaseStation(key="1", name="站", unit="村", sheets={"A": {"1": Decimal(99)}}, extras=(bonus,))
+    rules = RoundRules((Star(5, Decimal(90)),), smallest_panel=1, **caps)
+    case = Case(rules, [Item("1", Fraction(100), Fraction(100))], [station], [])
+    lines = [json.loads(line) for line in ledger_of(case, outcomes_of(case), HEAD).splitlines()]
+    assert (lines[0]["format"], difference(lines)) == (f"xiqiao-ledger/{version}", None)
+    assert ("total_cap" in lines[0]["rules"]) == ("total_cap" in caps)
 
 
 def test_recount_command_reports_whether_the_results_agree(tmp_path):

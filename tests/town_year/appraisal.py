@@ -29,7 +29,7 @@ def begin_round(town):
     for star, threshold in (("五星", "90"), ("四星", "80"), ("三星", "70")):
         office.fill("分数线", threshold, near=star)
     office.choose("不限名额", "全部评委平均")
-    for label, figure in (("加分上限", "10"), ("减分上限", "0"), ("最少评委数", "3")):
+    for label, figure in (("加分上限", "10"), ("减分上限", "0"), ("总分上限", "不限"), ("最少评委数", "3")):
         office.fill(label, figure)
     office.select("怎样计分：日常考核", "党建办录入")
     office.click("全选", near="站点")

@@ -128,6 +128,7 @@ def test_judge_marks_the_lines_of_meetings_for_the_year_before_the_installation(
     judge.click("开始评分")
     for line in ("三会一课", "主题党日"):
         assert f"{line}完成率：无数据，请按纸质资料评分" in judge.text
+        judge.click_name(f"更多 ：{line}")
         judge.fill(f"其他分数 ：{line}", "4")
     judge.click("提交")
     with town.intranet.app_context():

@@ -1,8 +1,10 @@
 """Readers of an objector's name and phone on the 反馈单."""
 
+import re
+
 import pytest
 
-from tests.appraisal.stars.helpers import object_
+from tests.appraisal.stars.helpers import STAR, object_
 from xiqiao.appraisal.objections.objectors import objector_text
 from xiqiao.appraisal.results.models import Objection
 
@@ -35,3 +37,16 @@ def test_log_no_longer_connects_an_erased_objector_with_her_objection(visitor, n
     assert is_listed()
     visitor("lin").fill_in("/rounds/1/objections/1/objector/removal", is_final="y")
     assert not is_listed()
+
+
+@pytest.mark.both_engines
+def test_station_still_reads_its_objection_and_the_answer_once_the_objector_is_erased(visitor, notice_up):
+    station, lin = visitor("feng"), visitor("lin")
+    object_(station, 3)
+    lin.fill_in("/rounds/1/objections/1/objector/removal", is_final="y")
+    assert "更正登记" not in lin.open(STAR)
+    lin.open("/rounds/1/objections/1/facts", 404)
+    lin.fill_in(STAR, "/rounds/1/objections/1", reply="核对过，没有错", outcome="dismissed")
+    words = station.open(STAR).words.partition("扣分项")[2]
+    assert re.search("异议人信息已删除.*核对过，没有错", words)
+    assert "冯月好" not in words

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 from tests.appraisal.rounds.helpers import JUDGES, filled, indicator, office, scoring
 from tests.appraisal.stars.helpers import STAR
-from xiqiao.appraisal.objections.indicator_lines import StationMarks, reasons_of
+from xiqiao.appraisal.objections.indicator_lines import distinct_reasons, reasons_of
 from xiqiao.appraisal.sheets.marks import MarkEntry, enter_mark
 from xiqiao.appraisal.sheets.submissions import submit_sheet
 from xiqiao.core.clock import now
@@ -31,9 +31,11 @@ def test_comment_on_a_perfect_mark_is_not_listed_as_a_reason_for_deduction(conte
             enter_mark(sheet, first, MarkEntry("0", "缺标识", version=1), **office(login))
         submit_sheet(sheet, version=sheet.version, **office(login))
     letters = [judge.letter for judge in round_.judges]
-    assert reasons_of(SimpleNamespace(made_at=now()), station.id, letters) == {first.id: ["现场看到"]}
-    assert not reasons_of(SimpleNamespace(made_at=round_.made_at), station.id, letters), "of earlier results"
+    result = SimpleNamespace(station_id=station.id, counted_letters=letters)
+    assert reasons_of(SimpleNamespace(made_at=now()), result) == {first.id: ["现场看到"]}
+    assert not reasons_of(SimpleNamespace(made_at=round_.made_at), result), "of earlier results"
 
 
-def test_mean_marks_are_hidden_with_only_two_judges():
-    assert StationMarks({}, {"A": {"3": "1"}, "B": {"3": "2"}}).means([]) == {}
+def test_reason_that_another_judge_gives_too_is_listed_once():
+    reasons = ["门锁着；无人", "门锁着", "缺“党务”、缺“电话”", "缺“电话”", "缺“党务”、缺“电话”", "门锁着很久"]
+    assert distinct_reasons(reasons) == ["缺“党务”、缺“电话”", "门锁着很久", "门锁着；无人"]

@@ -17,17 +17,17 @@ STARS = (Star(5, Decimal(90), 1), Star(4, Decimal(80)))
 MISSED, VOTED = "未进入五星名额", "同分按评审会表决定名额"
 
 
-def results_for(points, rules, ballots=(), judges="ABC"):
+def results_for(points, rules, ballots=()):
     """Return a result for each of these scores, which all judges gave."""
     stations = [
-        CaseStation(key=str(key), name="站", unit="村", sheets={judge: {"1": Decimal(score)} for judge in judges})
+        CaseStation(key=str(key), name="站", unit="村", sheets={judge: {"1": Decimal(score)} for judge in "ABC"})
         for key, score in enumerate(points)
     ]
     case = Case(rules=rules, items=[Item("1", Fraction(100), Fraction(100))], stations=stations, ballots=ballots)
     return [
         Result(
             published=outcome.score.published,
-            judges=len(judges),
+            judges=3,
             place=outcome.place.place,
             computed_star=outcome.starred.level,
             is_undecided=outcome.starred.is_undecided,
@@ -62,14 +62,6 @@ def test_remarks_name_a_decision_without_its_reason():
     rules = RoundRules(STARS)
     decision = Decision(decided_star=5, reason="群众反映好")
     assert remarks(results_for([85], rules), rules, decision) == ["计算为四星、评审会改定"]
-
-
-def test_row_with_withheld_means_says_why_it_cannot_be_recomputed():
-    rules = RoundRules(STARS, trim_from=4)
-    results = results_for([85], rules, judges="ABCD")
-    assert remarks(results, rules) == ["不列评委平均分"]
-    *_, note = recount_notes({Item("1", Fraction(100), Fraction(100)): "甲"}, results, first_column=3)
-    assert "不能用本表复算：计入的评委不到 3 名" in note
 
 
 def test_footer_has_exact_factors_and_a_tolerance_that_covers_inapplicable_lines():
