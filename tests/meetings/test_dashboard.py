@@ -156,7 +156,7 @@ def test_dashboard_keeps_asking_for_the_record_of_an_old_meeting(in_db, visitor)
         for short, kind in (("东一", "party_day"), ("第二小组", "group_meeting")):
             waived = published(short, YESTERDAY, title="免计的会", kinds=(kind,))
             key = {"unit_id": waived.unit_id, "kind_key": kind, "period_since": YESTERDAY.replace(day=1)}
-            db.session.add(Waiver(**key, reason="防汛", at=now(), by_name="周小敏"))
+            db.session.add(Waiver(**key, period_months=1, reason="防汛", at=now(), by_name="周小敏"))
     asked = re.findall("请记录：(\\w+)", visitor("feng").open("/").html)
     assert asked == ["小组的会", "也是党课", "也是支委会", "去年的主题党日"]
     in_db(lambda: begin(today()))

@@ -61,10 +61,8 @@ def waive_duties(duties: Collection[Duty], reason: str, *, by: Person, at: datet
             raise RuleBroken(f"这一项本来就不计：{duty.why_not}")
         if duty.is_met:
             raise RuleBroken("这一项已经有了记录，不用免计。")
-        unit_id, kind_key, since = duty.key
-        db.session.add(
-            Waiver(unit_id=unit_id, kind_key=kind_key, period_since=since, reason=reason, at=at, by_name=by.name)
-        )
+        unit_id, kind_key, _ = duty.key
+        db.session.add(Waiver(**_waiver_key(duty), reason=reason, at=at, by_name=by.name))
         unit = db.session.get_one(Unit, unit_id)
         audit_log("duty.waived", by=by, about=unit, period=duty.period.label, kind=names[kind_key], reason=reason)
     return len(duties)
@@ -72,11 +70,16 @@ def waive_duties(duties: Collection[Duty], reason: str, *, by: Person, at: datet
 
 def unwaive_duty(duty: Duty, *, by: Person) -> None:
     """Undo the waiver of a duty. Raises RuleBroken if there is none."""
-    unit_id, kind_key, since = duty.key
-    waiver = db.session.scalar(select(Waiver).filter_by(unit_id=unit_id, kind_key=kind_key, period_since=since))
+    unit_id, kind_key, _ = duty.key
+    waiver = db.session.scalar(select(Waiver).filter_by(**_waiver_key(duty)))
     if waiver is None:
         raise RuleBroken("这一项没有免计。")
     unit = db.session.get_one(Unit, unit_id)
     kind = kind_names()[kind_key]
     audit_log("duty.unwaived", by=by, about=unit, period=duty.period.label, kind=kind, reason=waiver.reason)
     db.session.delete(waiver)
+
+
+def _waiver_key(duty: Duty) -> dict[str, object]:
+    unit_id, kind_key, since = duty.key
+    return {"unit_id": unit_id, "kind_key": kind_key, "period_since": since, "period_months": duty.period.months}

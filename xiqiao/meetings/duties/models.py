@@ -14,7 +14,7 @@ class Waiver(Model):
 
     __tablename__ = "duty_waiver"
     __table_args__ = (
-        UniqueConstraint("unit_id", "kind_key", "period_since"),
+        UniqueConstraint("unit_id", "kind_key", "period_since", "period_months"),
         CheckConstraint("length(reason) > 0", name="explained"),
         NO_ID_REUSE,
     )
@@ -22,6 +22,8 @@ class Waiver(Model):
     unit_id: Mapped[int] = mapped_column(ForeignKey("unit.id"))
     kind_key: Mapped[str] = mapped_column(String(32))
     period_since: Mapped[date]
+    #: After a change of 会议频次, a longer period may begin on the same day. It is not waived.
+    period_months: Mapped[int]
     reason: Mapped[str] = mapped_column(String(200))
     at: Mapped[datetime]
     by_name: Mapped[str] = mapped_column(String(64))
