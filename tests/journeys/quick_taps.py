@@ -21,12 +21,12 @@ from xiqiao.appraisal.rubrics.indicators import Gathering
 from xiqiao.core.db import db
 
 MINUTES = "/meetings/1/minutes"
-TEXT = """在祠堂召开，温家兴主持，冯月好记录。潘秀珍因病请假。
+TEXT = """在祠堂召开，温家兴主持，冯月好记录。
 一、商量修路。
 经举手表决，赞成7票，反对1票，弃权1票，方案通过。
 二、商量装路灯。
 经举手表决，赞成8票，反对1票，弃权0票，方案通过。
-三、通报党费收缴情况。
+三、通报党费收缴情况。潘秀珍因病请假。
 由何炳坤负责联系施工队，1月15日前完成。
 由麦小苗负责张榜公布，1月20日前完成。"""
 #: The texts and ticks of the page, without messages. Their order is ignored: answered rows stay until a reload.

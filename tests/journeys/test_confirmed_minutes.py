@@ -80,9 +80,9 @@ def test_summary_follows_an_autosave_that_had_to_be_repeated(walker):
     feng.page.route("**/items/*", lambda route: route.fulfill(**busy), times=1)
     feng.page.get_by_text("修改原文").click()
     feng.page.locator("#item1-text").fill("地点：村部\n主持人：罗耀祥\n一、何炳坤于月底前报镇里。")
-    expect(feng.page.locator("#stated b")).to_have_text(["罗耀祥"])
+    expect(feng.page.locator(".proposed .value b")).to_have_text(["罗耀祥"])
     expect(feng.page.locator("#notices")).to_be_empty()
-    feng.sees("勾选缺席人员")
+    feng.sees("勾选缺席的人")
     feng.sees("交给何炳坤")
 
 
@@ -96,7 +96,7 @@ def test_press_does_not_confirm_a_summary_that_its_own_autosave_changed(walker, 
       button.focus();
       button.click();
     }""")
-    expect(feng.page.locator("#stated")).to_contain_text("罗耀祥")
+    expect(feng.page.locator("#stated-chair")).to_contain_text("罗耀祥")
     expect(feng.page.locator("#notices")).to_contain_text("这几项都没有记入")  # a refusal cancels waiting presses
     press(feng, "都没有")
     assert house.ask(select(Meeting.chair_name)) == [""]

@@ -73,11 +73,11 @@ def test_name_that_moves_under_a_double_tap_is_not_saved_as_absent(at, house):
 @only_finger
 def test_double_tap_on_the_button_for_reasons_ticks_nobody(at):
     feng = at(places.questions)
-    feng.once("summary:text('勾选缺席人员')")
+    feng.once(label("潘秀珍"))
     feng.press(feng.aim(button("修改缺席原因")))
     feng.put_under(label("周外来"))
     feng.again(350)
-    assert feng.page.locator("[name=ticked]:checked").count() == 0
+    assert feng.page.locator("[name=ticked]:checked").count() == 1
 
 
 def test_double_press_moves_or_removes_one_attachment_and_a_later_press_counts(at):

@@ -87,9 +87,10 @@ def test_saving_attendance_leaves_no_draft_even_if_the_suggestions_change(walker
         meeting_id = started("东一", day=ago(1)).id
     feng = walker("feng").open(f"/meetings/{meeting_id}/minutes")
     feng.sees("同上次")
-    feng.press("1 人")
-    feng.page.locator("#attendance").get_by_text("何炳坤", exact=True).click()
+    feng.page.locator("#attendance").get_by_text("何炳坤", exact=True).first.click()
+    feng.sees("同上次：缺席 2 人")
     feng.page.get_by_role("group", name="何炳坤：").get_by_text("因病", exact=True).click()
+    feng.press("缺席 1 人，其余 9 人到会")
     feng.waits_for(feng.page.locator("#attendance.done"))
     feng.comes_true(NONE)
     feng.page.wait_for_timeout(600)  # longer than the pause before a draft is written

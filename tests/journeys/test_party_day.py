@@ -49,7 +49,7 @@ def test_arrivals_at_an_event_are_copied_to_the_attendance_of_its_meeting_record
     feng.step("list")
     feng.press("开始记录")
     feng.sees("其余 26 人到会")
-    assert f"{names[26]}（原因待选）" in feng.page.locator("#stated").text_content()
+    assert f"{names[26]}（原因待选）" in feng.page.locator("#stated-attendance").text_content()
     feng.step("record")
     feng.page.get_by_role("button", name="都对").click()
     feng.sees_not("都对")

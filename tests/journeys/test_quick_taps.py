@@ -14,21 +14,21 @@ from xiqiao.meetings.models import Meeting, RecordFile
 
 PLACE, CHAIR, RECORDER = (f"#ask-{question} .offer" for question in ("place", "chair", "recorder"))
 OTHER_CHAIR = "#ask-chair .other [value=何炳坤]"
-ABSENTEE = "#attendance .names > label:has-text('潘秀珍')"
+ABSENTEE = "#attendance [data-counted] > label:has-text('潘秀珍')"
 VOTE, TASK = "button:has-text('记为党员大会决议')", "button:has-text('记入任务')"
 ATTEND, EXCUSE = (f".answer button:has-text('{label}')" for label in ("参加", "请假"))
 #: The page, the controls that are pressed while the server is silent, and what the page then has how often.
 ROWS = {
-    "three questions": (places.questions, [PLACE, CHAIR, RECORDER], ".done b:text-matches('^(祠堂|温家兴|冯月好)$')", 3),
-    "corrected answer": (places.questions, [CHAIR, OTHER_CHAIR], "#ask-chair summary b:text('何炳坤')", 1),
-    "answer and roll": (places.questions, [RECORDER, "[data-count='0']"], "#attendance.done:has-text('实到 10 人')", 1),
-    "roll and answer": (places.questions, ["[data-count='0']", RECORDER], "#attendance.done, #ask-recorder.done", 2),
+    "three questions": (places.questions, [PLACE, CHAIR, RECORDER], "#ask-place.done, #ask-chair.done, #ask-recorder.done", 3),
+    "corrected answer": (places.questions, [CHAIR, OTHER_CHAIR], "#ask-chair .value:has-text('何炳坤')", 1),
+    "answer and roll": (places.questions, [RECORDER, "[data-rest]"], "#attendance.done:has-text('实到 10 人')", 1),
+    "roll and answer": (places.questions, ["[data-rest]", RECORDER], "#attendance.done, #ask-recorder.done", 2),
     "answer and tick": (places.questions, [RECORDER, ABSENTEE], "[name=ticked]:checked", 1),
     "tick and answers": (places.questions, [ABSENTEE, PLACE, CHAIR], "[name=ticked]:checked, #ask-chair.done", 2),
     "two votes": (places.proposals, [VOTE, f"{VOTE} >> nth=1"], ".vote.entered", 2),
-    "corrected vote": (places.proposals, [".vote .quiet", VOTE], ".vote.entered", 1),
-    "two tasks": (places.proposals, [TASK, f"{TASK} >> nth=1"], "#proposals .done:has-text('已记入')", 2),
-    "criticism": (places.proposals, ["#ask-votes [value=y]", "#ask-votes [value=yes]"], "#criticism b:text-is('有')", 1),
+    "corrected vote": (places.proposals, [".vote .aside", VOTE], ".vote.entered", 1),
+    "two tasks": (places.proposals, [TASK, f"{TASK} >> nth=1"], "#tasks .done", 2),
+    "criticism": (places.proposals, ["#ask-votes [value=y]", "#ask-votes [value=yes]"], "#criticism .value:has-text('限本支部')", 1),
     "check": (places.differences, [VOTE, f"{VOTE} >> nth=1"], VOTE, 0),
     "attachments": (places.attachments, ["#down-1", "button:has-text('删除：丙')"], "#papers li:last-child #up-1", 1),
     "dashboard": (places.dashboard, [ATTEND, EXCUSE], ".replied:text('已回复请假')", 1),
@@ -286,16 +286,16 @@ def test_typing_during_a_response_stays_with_its_focus(walker, house):
     comes_to_rest(feng)
     feng.page.keyboard.insert_text("二楼")
     feng.page.keyboard.press("Enter")
-    expect(feng.page.locator("#ask-place summary b")).to_have_text("村部二楼")
+    expect(feng.page.locator("#ask-place .value > span")).to_have_text("村部二楼")
 
 
 def test_fold_that_is_opened_during_a_response_stays_open(walker, house):
     feng = opened(walker, house, places.questions)
     with house.silent():
         tap(feng, CHAIR)
-        feng.page.get_by_text("勾选缺席人员").click()
+        feng.page.get_by_text("勾选线上参加的人").click()
     feng.waits_for(feng.page.locator("#ask-chair.done"))
-    expect(feng.page.locator(ABSENTEE)).to_be_visible()
+    expect(feng.page.get_by_text("潘秀珍 线上")).to_be_visible()
 
 
 def test_typing_in_the_grid_outlasts_its_check(walker, house):
@@ -371,7 +371,7 @@ def test_repeated_autosave_does_not_reload_the_page_before_a_waiting_answer(walk
     feng.forgiven, held, loads = ("ERR_FAILED", "htmx:"), [], []
     feng.page.on("load", lambda page: loads.append(page))
     feng.page.route("**/absences", lambda route: held.append(route), times=1)
-    tap(feng, "[data-count='0']")
+    tap(feng, "[data-rest]")
     tap(feng, CHAIR)
     lose_response(held[0])
     expect(feng.page.locator("#attendance.done, #ask-chair.done")).to_have_count(2)

@@ -75,7 +75,7 @@ def test_autosave_shows_success_only_after_the_server_confirms_it(walker, record
     assert (response.status, item().text) == (409, "学习文件，讨论")
 
     feng.page.route("**/absences", lambda route: route.abort(), times=1)
-    feng.press("1 人")  # the member who is away
+    feng.press("缺席 1 人，其余 9 人到会")  # the member who is away
     feng.sees("应到 10 人，实到 9 人")
 
 

@@ -47,7 +47,7 @@ def texts(meeting):
 def test_text_typed_just_before_printing_or_submitting_is_saved(feng, stored):
     for button, sentence in (("打印送签", SENTENCE), ("提交主持人确认", f"{SENTENCE}大家都同意。")):
         last_text(feng).fill(sentence)
-        feng.page.locator("#finish").get_by_text(button, exact=True).click()
+        feng.page.locator("#next-step").get_by_text(button, exact=True).click()
         feng.page.wait_for_url(lambda url: "minutes" not in url)
         assert sentence in stored(texts), button
         feng.page.go_back()
@@ -118,13 +118,13 @@ def test_unresolved_edit_conflict_blocks_signing_the_record(feng, house, record,
         item.bump_version()
         db.session.commit()
     last_text(feng).fill(SENTENCE)
-    feng.follow("登记纸质签字", within="#finish")
+    feng.follow("登记纸质签字", within="#next-step")
     expect(feng.page.locator("[data-unsaved]")).to_contain_text("修缮党群服务站”还没有保存")
     go_on(last_text(feng), "再加几个字")
     expect(feng.page.locator("#items table").last).to_contain_text("再加几个字")
     assert stored(texts)[-1] == "别人写的。"
     feng.press("保存我的内容")
     expect(feng.page.locator("#items .saved")).to_be_visible()
-    feng.follow("登记纸质签字", within="#finish")
+    feng.follow("登记纸质签字", within="#next-step")
     feng.arrives("登记纸质签字")
     assert f"{SENTENCE}再加几个字" in stored(texts)

@@ -105,6 +105,7 @@ def test_toolbars_do_not_cover_fields_while_the_phone_keyboard_is_open(walker, g
         (gu, "/sheets/1"),
         (feng, "/calendar/events/1/replies"),
         (feng, f"/meetings/{meeting}/attendance"),
+        (feng, f"/meetings/{meeting}/minutes"),
     ):
         person.open(path).page.set_viewport_size(measures("360x400"))
         person.page.evaluate("for (const fold of document.querySelectorAll('details')) fold.open = true")

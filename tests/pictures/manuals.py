@@ -48,7 +48,7 @@ def _write_minutes(browser: Browser, base_url: str, camera: Camera) -> None:
         press(page, "开始记录")
         control(page, "都对").wait_for()
         page.reload()  # drops the flash message
-        camera.shoot("meetings-3", page.locator("#stated a").first, control(page, "都对"))
+        camera.shoot("meetings-3", page.locator(".ask.proposed a").first, control(page, "都对"))
         press(page, "都对")
         control(page, "都对").wait_for(state="detached")
         page.get_by_label("表决事项").fill("在村口加装路灯")

@@ -13,11 +13,32 @@ def rows(clerk):
     return [words_of(heading) for heading in clerk.tree.xpath("//*[@id='rows']//h2")]
 
 
-def test_editor_lists_open_questions_above_the_buttons_and_answered_ones_below(visitor):
-    feng = begun(visitor)
-    assert rows(feng) == ["地点", "主持人", "记录人", "议题（选填）", "出席情况", "表决、批评", "定稿", "时间"]
-    answered(feng)
-    assert rows(feng) == ["表决、批评", "议题（选填）", "定稿", "时间", "地点", "主持人", "记录人", "出席情况"]
+def test_rows_keep_one_order_whether_answered_or_not(visitor):
+    order = [
+        "时间",
+        "地点",
+        "主持人",
+        "记录人",
+        "出席情况",
+        "议题（选填）",
+        "表决、批评",
+        "任务",
+        "照片",
+        "附件",
+        "正文",
+    ]
+    feng = begun(visitor, "地点：祠堂\n主持人：温家兴\n记录人：冯月好")
+    assert (rows(feng), feng.offers()[-1]) == (order, "都对，记入这 3 项")
+    assert rows(feng.press("都对")) == order
+    assert rows(feng.press("0 人")) == order
+
+
+def test_bar_is_red_only_for_the_summary_and_for_finishing(visitor):
+    feng = begun(visitor, "地点：祠堂\n主持人：温家兴\n记录人：冯月好")
+    assert feng.red_buttons == ["都对，记入这 3 项"]
+    assert (feng.press("都对").red_buttons, feng.offers()[-1]) == ([], "下一步：出席情况")
+    assert (feng.press("0 人").red_buttons, feng.offers()[-1]) == ([], "都没有，提交主持人确认")
+    assert (feng.press("都没有").red_buttons, feng.offers()[-1]) == (["提交主持人确认"], "提交主持人确认")
 
 
 def test_vote_card_shows_the_result_only_after_the_vote_is_entered(visitor):
@@ -28,7 +49,7 @@ def test_vote_card_shows_the_result_only_after_the_vote_is_entered(visitor):
     assert (words_of(card).count("赞成"), "通过" in words_of(card), feng.red_buttons) == (1, False, [])
     (entered,) = feng.press("记为党员大会决议", subject="修路").tree.find_class("entered")
     assert entered.get("id") == card.get("id")
-    assert "✓ 通过 已记为党员大会决议" in words_of(entered)
+    assert "通过 赞成 7，反对 1，弃权 1 已记为党员大会决议" in words_of(entered)
 
 
 @pytest.mark.parametrize("name", ["", "刘新苗"])
