@@ -57,7 +57,7 @@ def record(clerk, day):
     head = f"时间：{day}14:30\n地点：{BRANCH}党群服务站\n主持人：{SECRETARY}\n记录人：{CLERK}"
     clerk.fill("原文", f"支部党员大会记录\n{head}\n一、讨论修路\n会议决定由{OWNER}负责联系施工队，12月30日前完成。")
     clerk.click("开始记录", "都对")
-    clerk.click_name("0 人")
+    clerk.click_name("缺席 0 人")
     clerk.click("记入", "都没有")
 
 

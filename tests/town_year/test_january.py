@@ -70,7 +70,7 @@ def test_town_that_begins_in_january_submits_last_years_yearbook(town):
         office.fill("依据", "批复")
         office.click_name("登记")
     clerk = meetings.begin_record(town, COMMITTEE, COMMITTEE_MINUTES, "3月2日")
-    clerk.click_name("0 人")
+    clerk.click_name("缺席 0 人")
     clerk.click("都没有", "提交主持人确认")
     town.signed_in(SECRETARY).click("请确认会议记录", "确认定稿")
 

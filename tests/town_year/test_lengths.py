@@ -58,7 +58,7 @@ def test_events_without_hours_take_replies_on_their_morning_and_are_signed_on_th
             clerk.click("开始记录")
             clerk.fill("原文", f"{HEAD}\n大家一起{title}。")
             clerk.click("开始记录", "都对")
-            clerk.click_name("0 人")
+            clerk.click_name("缺席 0 人")
             clerk.click_name("都没有，打印送签")
             assert clerk.row(f"时间 {time}").split()[1] == time
             clerk.click("登记签字并定稿")

@@ -100,7 +100,7 @@ def type_minutes(organiser, branch):
     head = f"时间：2026年11月5日14:30\n地点：{branch}党群服务站\n主持人：{MEMBERS[branch][0]}\n记录人：{MEMBERS[branch][1]}"
     organiser.fill("原文", f"主题党日记录\n{head}\n一、集中学习\n大家谈了体会。")
     organiser.click("开始记录", "都对")
-    organiser.click_name("0 人")
+    organiser.click_name("缺席 0 人")
     organiser.click("都没有", "打印送签")
 
 
@@ -111,7 +111,7 @@ def photograph_book(organiser, branch):
     organiser.click("都对")
     organiser.click_name(MEMBERS[branch][0], near="主持人")
     organiser.click_name(ORGANISER, near="记录人")
-    organiser.click_name("0 人")
+    organiser.click_name("缺席 0 人")
     organiser.click("都没有", "登记纸质签字", "登记签字并定稿")
 
 

@@ -58,12 +58,12 @@ def test_text_with_new_criticism_is_restricted_until_the_recorder_reviews_it(vis
     assert "不够大胆" not in liang.page
     liang.visitor.post("/meetings/1/answers", status=409, question="criticism", value="no")
     stale = Clerk(feng.visitor, PAGE)
-    feng.press("没有 ", "criticism").press("保存", "items", **{"item1-text": f"{CRITICISM}商量修路。"})
+    feng.press("没有", "criticism").press("保存", "items", **{"item1-text": f"{CRITICISM}商量修路。"})
     assert is_read_outside(visitor, "不够大胆")
     feng.press("保存", "items", **{"item1-text": f"{CRITICISM}何炳坤作了自我批评。"})
     assert "批评意见" in feng.open_questions
-    assert "原文刚刚改过" in stale.press("没有 ", "criticism").page
-    feng.press("有 ", "criticism").press("保存", "items", **{"item1-text": "不够大胆。"})
+    assert "原文刚刚改过" in stale.press("没有", "criticism").page
+    feng.press("有", "criticism").press("保存", "items", **{"item1-text": "不够大胆。"})
     assert not is_read_outside(visitor, "不够大胆")
 
 
@@ -81,7 +81,7 @@ def test_life_meeting_stays_restricted_even_if_the_recorder_answers_no_criticism
 
 
 def test_record_check_page_does_not_quote_restricted_text_to_outsiders(visitor):
-    answered(begun(visitor, f"关树根住院请假。{CRITICISM}")).press("有 ", "criticism").press("没有表决")
+    answered(begun(visitor, f"关树根住院请假。{CRITICISM}")).press("有", "criticism").press("没有表决")
     liang = Clerk(visitor("liang"), PAGE).press("提交主持人确认")
     assert (liang.differences, "住院" in liang.page, "记录无误" in liang.offers()) == (["1. 出席情况"], False, False)
 

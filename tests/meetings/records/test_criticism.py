@@ -108,7 +108,7 @@ def test_village_cannot_say_no_for_a_branch_with_its_own_account(visitor, in_db)
     in_db(begin)
     liang = Clerk(visitor("liang"), "/meetings/1/minutes")
     assert "东一有自己的账号" in liang.page
-    assert not any(offer.startswith(("没有 ", "都没有")) for offer in liang.offers())
+    assert not any(offer == "没有" or offer.startswith("都没有") for offer in liang.offers())
     with pytest.raises(RuleBroken, match="东一有自己的账号"):
         in_db(lambda: press("liang1没有"))
     assert in_db(outcome) == ("问问问问", False)
