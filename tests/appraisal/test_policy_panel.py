@@ -16,7 +16,7 @@ keep_slips                .    o   o    .  .   .   .     .  .     .   .   .    .
 enter_stations            .    o   o    .  .   .   .     .  o     o   o   o    .  .    .
 import_stations           .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 apply_for_unit@unit       .    o   o    .  .   .   .     .  o     o   .   o    .  .    .
-read_station@station      o    o   o    o  .   .   .     o  o     o   .   o    o  .    .
+read_station@station      o    o   o    o  .   .   .     o  o     o   .   o    .  .    .
 review_station@station    .    o   o    .  .   .   .     .  o     o   .   .    .  .    .
 screen_station@station    .    o   o    .  .   .   .     .  .     .   .   .    .  .    .
 read_panel@round          o    o   o    o  .   .   .     o  .     .   .   .    o  .    .

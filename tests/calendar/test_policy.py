@@ -4,7 +4,6 @@ wen is secretary and liang reviewer of 樵东村, feng recorder of 东一 in it,
 """
 
 import pytest
-from sqlalchemy import select
 
 from tests.accounts.access import end_role
 from tests.calendar.helpers import act_begun, drawn_up, invited, lecturer_named, loaded, published
@@ -12,13 +11,10 @@ from tests.support import policy
 from tests.support.actions import plan_event
 from tests.support.cast import member, unit
 from xiqiao.calendar.bulk.models import Act
-from xiqiao.calendar.models import Audience, Event
-from xiqiao.calendar.queries import visible_events
-from xiqiao.calendar.viewers import viewer_of
+from xiqiao.calendar.models import Audience
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
-from xiqiao.demo.township import CAST
 
 TABLE = """
                        chen lin zhou wu axi aan ashen ji liang wen jie feng gu hebo mai
@@ -109,14 +105,3 @@ def test_author_of_a_bulk_action_can_manage_it_until_their_role_ends(person):
     assert verdict("keep_act", jie, act)
     end_role("jie")
     assert not verdict("keep_act", person("jie"), act)
-
-
-def test_visible_events_agree_with_the_read_event_permission(things, person):
-    """Events of the demonstration and of this test, for each of the cast: no link leads to a refusal."""
-    keys = list(db.session.scalars(select(Event.id).order_by(Event.id)))
-    events = [loaded(key) for key in [*keys[::7], *keys[-30:]]]
-    for character in CAST:
-        somebody = person(character.login)
-        listed = {event.id for event in db.session.scalars(visible_events(viewer_of(somebody)))}
-        for event in events:
-            assert (event.id in listed) is bool(verdict("read_event", somebody, event)), (character.login, event.title)

@@ -5,11 +5,10 @@ from types import SimpleNamespace
 from tests.matters.telling import accepted, done, dropped, planned, reported
 from tests.organisation.helpers import BASIS
 from tests.support import policy
-from tests.support.cast import unit
+from tests.support.cast import account, unit
 from xiqiao.core.authority import verdict
 from xiqiao.core.clock import today
 from xiqiao.core.db import db
-from xiqiao.matters.policy import visible_matters
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.models import Unit
 from xiqiao.organisation.queries import of_units
@@ -64,7 +63,7 @@ def test_matter_permissions_match_the_expected_table(context, person):
     policy.check(TABLE, things, person)
 
 
-def test_query_for_visible_matters_agrees_with_the_read_permission_after_a_merger(context, person):
+def test_successor_reads_and_handles_the_matters_of_a_merged_branch(context, person):
     matters = {
         dropped(reported(at="东二")),
         held := dropped(accepted(reported(at="樵东村"), unit("东二"))),
@@ -73,6 +72,15 @@ def test_query_for_visible_matters_agrees_with_the_read_permission_after_a_merge
     end_unit(unit("东二"), unit("东一"), on=today(), basis=BASIS, by=person("lin"))
     for login, expected in (("feng", matters), ("wen", matters), ("jie", set())):
         allowed = {matter for matter in matters if verdict("read_matter", person(login), matter)}
-        assert set(db.session.scalars(visible_matters(person(login)))) == allowed == expected, login
+        assert allowed == expected, login
     assert verdict("handle_matter", person("feng"), held)
     assert not db.session.query(Unit).filter(of_units(Unit.id, "东二")).all()
+
+
+def test_former_village_neither_lists_nor_opens_the_report_of_a_branch_that_joined_another(visitor, in_db):
+    with in_db:
+        key = dropped(accepted(reported(at="东二"), unit("西樵镇"), title="换路灯")).id
+        end_unit(unit("东二"), unit("西一"), on=today(), basis=BASIS, by=account("lin"))
+    for login, is_listed in (("wen", False), ("jie", True)):
+        assert ("换路灯" in visitor(login).open("/matters?state=all")) is is_listed
+        visitor(login).open(f"/matters/{key}", status=200 if is_listed else 404)

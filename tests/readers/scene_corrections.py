@@ -10,6 +10,8 @@ from xiqiao.calendar.events.actions import mark_held
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.meetings.attachments.actions import add_photographs, save_captions
+from xiqiao.meetings.attendance.actions import AttendanceMark, mark_attendance
+from xiqiao.meetings.attendance.models import AbsenceReason, Presence
 from xiqiao.meetings.models import Task
 from xiqiao.meetings.tasks.actions import correct_task, give_task
 
@@ -23,6 +25,7 @@ def play(stage):
     task(stage)
     facts(stage)
     held_event(stage)
+    moved_note(stage)
 
 
 def reopened(stage, days_ago, text="学习了文件。", add=lambda meeting, by: None):
@@ -115,3 +118,22 @@ def held_event(stage):
         path = f"/calendar/events/{event.id}/correction"
         db.session.commit()
     stage.send("feng", path, title="慰问党员", place_words="祠堂")
+
+
+def moved_note(stage):
+    """Move the note on an absence to the right member. Outsiders keep reading it in the present record alone."""
+    note = stage.marker("moved-note.absence")
+
+    def write_notes(meeting, *notes):
+        lines = [line for line in meeting.attendance if line.is_expected and line.member_id != meeting.chair_id][-2:]
+        pairs = zip(lines, notes, strict=True)
+        marks = [AttendanceMark(line.member_id, Presence.ABSENT, AbsenceReason.ILLNESS, text) for line, text in pairs]
+        mark_attendance(meeting, marks, by=maker_for("feng").recorder, at=now())
+
+    key = reopened(stage, 28, add=lambda meeting, _: write_notes(meeting, note, ""))
+    with stage.app.app_context():
+        write_notes(loaded(key), "", note)
+        db.session.commit()
+    close_and_sign(stage, key)
+    stage.assert_shown("feng", f"/meetings/{key}/versions/1", "moved-note.absence")
+    assert note not in stage.visitor("ji").open(f"/meetings/{key}/versions/1")

@@ -3,16 +3,20 @@
 from io import BytesIO
 
 from tests.files.samples import photograph
-from tests.meetings.helpers import kinds_of, loaded
+from tests.meetings.helpers import kinds_of, loaded, started
+from tests.meetings.ready import made_ready
 from tests.meetings.village import open_account
 from tests.members.people import enrol
-from tests.support.cast import member, unit
+from tests.support.actions import confirm
+from tests.support.cast import member, person, unit
 from tests.support.days import ago
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.core.roles import Role
 from xiqiao.core.text.fingerprints import text_fingerprint
+from xiqiao.meetings.models import MINUTES
 from xiqiao.meetings.proposals.questions import criticism_stamp
+from xiqiao.meetings.records.items import write_item
 from xiqiao.organisation.actions import create_unit
 from xiqiao.organisation.models import UnitKind
 
@@ -29,6 +33,8 @@ def play(stage):
     shared_photograph(stage)
     corrected_caption(stage)
     later_criticism(stage)
+    awaited_answer(stage, "awaited", 16)
+    last_answer(stage)
 
 
 def begin(stage, name, days_ago, colour, text):
@@ -85,3 +91,31 @@ def later_criticism(stage):
     stage.assert_shown("ji", f"/meetings/{guest}", "closed-later.text")
     stage.press("feng", f"/meetings/{own}/answers", question="criticism", value="yes")
     stage.assert_shown("si", f"/meetings/{guest}", "closed-later.text")
+
+
+def deny_criticism(stage, login, key):
+    with stage.app.app_context():
+        stamp = criticism_stamp(loaded(key))
+    stage.press(login, f"/meetings/{key}/answers", question="criticism", value="no", stamp=stamp)
+
+
+def awaited_answer(stage, name, days_ago):
+    """Let 东一 write words that seem critical, say 没有, and finalise. Return the record of 东二, which has not answered."""
+    with stage.app.app_context():
+        own = started("东一", "东二", "东四", kinds=("party_day",), day=ago(days_ago), headings=[MINUTES])
+        item, text = own.sitting.minutes, f"大家批评{stage.marker(f'{name}.text')}。"
+        write_item(own, item, {"text": text}, version=item.version, by=person("feng"), at=now())
+        key = own.id
+        db.session.commit()
+    deny_criticism(stage, "feng", key)
+    with stage.app.app_context():
+        confirm(made_ready(loaded(key), absent=0))
+        db.session.commit()
+    stage.assert_shown("feng", f"/meetings/{key}/versions/1", f"{name}.text")
+    stage.watch(f"/meetings/{key + 2}")
+    stage.watch(f"/meetings/{key + 1}")
+    return key + 1
+
+
+def last_answer(stage):
+    deny_criticism(stage, "su", awaited_answer(stage, "denied-by-all", 17))

@@ -7,7 +7,7 @@ from flask_login import login_user
 from sqlalchemy import update
 
 from tests.accounts.access import disable
-from tests.home.handing_over import confirmed, elect, handed_over, roles_of, secretary, sent_for
+from tests.home.handing_over import confirmed, elect, handed_over, held, roles_of, secretary, sent_for
 from tests.meetings.helpers import task_given
 from tests.support.cast import account, member, unit
 from tests.support.database import count_of
@@ -15,6 +15,7 @@ from tests.support.days import soon
 from xiqiao.core import clock
 from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
+from xiqiao.core.roles import Role
 from xiqiao.home.handovers.actions import carry_out_due
 from xiqiao.home.handovers.hooks import next_handover_url, withdraw_with_posts
 from xiqiao.members.models import PostKind
@@ -129,6 +130,6 @@ def test_next_handover_url_is_returned_only_to_users_who_may_send_the_handover(a
         assert next_handover_url(feng, None) == ""
         login_user(person("lin"))
         urls = [next_handover_url(people, place) for people in (feng, wen) for place in (None, village)]
-        assert urls == ["/accounts/12/handover", "", "", "/accounts/10/handover"]
+        assert urls == ["/accounts/12/handover", "", "", f"/accounts/10/handover?role={held(Role.SECRETARY, 'wen').id}"]
         secretary()
         assert next_handover_url(wen, village) == ""

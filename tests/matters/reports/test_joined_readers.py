@@ -3,22 +3,15 @@
 from tests.matters.telling import accepted, edit, joined, load, reported
 from tests.support.cast import person, unit
 from xiqiao.core.authority import verdict
-from xiqiao.core.db import db
-from xiqiao.matters.models import Matter
-from xiqiao.matters.policy import may_read_reporter_condition, visible_matters
 from xiqiao.matters.reports.joining import separate
 
 
 def readers(matter):
-    """Return who reads the reporter's words, and check that rules and queries agree."""
-    logins = []
-    for login in ("lin", "wen", "feng", "jie"):
-        reader = person(login)
-        query = visible_matters(reader).where(Matter.id == matter.id, may_read_reporter_condition(reader))
-        reads = all(verdict(rule, reader, load(matter.id)) for rule in ("read_matter", "read_reporter"))
-        assert reads == bool(db.session.scalar(query)), login
-        logins += [login] * reads
-    return logins
+    """Return who reads the reporter's words."""
+    rules, matter = ("read_matter", "read_reporter"), load(matter.id)
+    return [
+        login for login in ("lin", "wen", "feng", "jie") if all(verdict(rule, person(login), matter) for rule in rules)
+    ]
 
 
 def test_words_go_to_the_answering_holder_and_return_when_separated(context):

@@ -11,7 +11,7 @@ from sqlalchemy import text
 
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import loaded, started
-from tests.meetings.ready import made_ready, with_pages
+from tests.meetings.ready import made_ready, page_called
 from tests.meetings.village import open_account
 from tests.members.people import enrol
 from tests.support.actions import confirm, void
@@ -20,6 +20,7 @@ from tests.support.once import stored_once
 from xiqiao.core.clock import now
 from xiqiao.core.db import db
 from xiqiao.core.exceptions import RuleBroken
+from xiqiao.meetings.attachments.actions import add_attachments
 from xiqiao.meetings.models import CRITICISM, MINUTES
 from xiqiao.meetings.proposals.answers import answer_criticism
 from xiqiao.meetings.proposals.questions import criticism_stamp
@@ -201,7 +202,7 @@ def test_second_critical_sentence_closes_a_shared_item_with_a_box_and_unticking_
 def test_file_that_is_added_while_the_text_waits_needs_a_new_answer_of_its_record_alone(context):
     begin_critical()
     press("feng1没有 liang3没有")
-    with_pages(loaded(1), "记录本.jpg")
+    add_attachments(loaded(1), [page_called("材料.jpg")], by=person("feng"), at=now())
     press("deng2没有")
     assert outcome() == ("问无无无", True)
 
