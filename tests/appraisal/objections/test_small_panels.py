@@ -52,7 +52,10 @@ def test_lost_star_stands_in_the_list_before_signing_and_heads_the_sheet(lin, vi
         db.session.commit()
     score(lin, in_db, answers, [[60, 25]])
     move = "原五星 → 四星"
-    assert f"东一服务站 85.00 ★★★★ 四星 {move}，距五星差 5.00 分 东二服务站 85.00 ★★★★ 四星 距" in lin.open("/rounds/1").words
+    assert (
+        f"东一服务站 85.00 ★★★★ 四星 {move}，距五星差 5.00 分 东二服务站 85.00 ★★★★ 四星 距"
+        in lin.open("/rounds/1").words
+    )
     lin.fill_in("/rounds/1", "/rounds/1/signing")
     assert move in visitor("feng").open(STAR).words.partition("扣分项")[0]
     assert downloaded(lin, "/rounds/1/feedback.docx").count(move) == 1

@@ -25,7 +25,7 @@ def score_again(station_id, points):
 
 
 def remarks():
-    return [row[-1] for row in signed_list(loaded(1), valid_set(loaded(1))).blocks[0].rows]
+    return [row[-1] for row in signed_list(loaded(1), valid_set(loaded(1)), {}).blocks[0].rows]
 
 
 def test_stars_stand_above_the_one_row_of_buttons(lin):
