@@ -84,7 +84,7 @@ def test_online_reply_outlasts_a_pasted_chain_and_becomes_no_sign_up(visitor):
     answer(event, "何炳坤")
     edit(event, audience=Audience.OPEN)
     assert states(event) == {"何炳坤": "confirmed"}
-    assert "活动改成了自愿报名。线上参加不用报名" in visitor().open(card_path(AWAY))
+    assert "您已回复线上参加。线上参加不用报名" in visitor().open(card_path(AWAY))
 
 
 def test_member_who_is_away_and_signs_up_is_ticked_like_the_others(visitor):

@@ -199,3 +199,12 @@ def test_reply_entered_for_the_clerks_namesake_is_not_taken_for_her_own(visitor)
         feng.submit(page, path, status=303, **{"member-0": namesake_id})
     assert replies(key) == {"冯月好": "请假住院"}
     assert "同名的冯月好已代回复请假" in feng.post(path, text="1. 冯月好")
+
+
+def test_our_note_on_age_tells_namesakes_apart_only_in_brackets():
+    def people(line):
+        [read] = read_chain(line, ROLL, notes={3: "年长", 4: "年轻"})
+        return list(read.member_ids)
+
+    lines = ["1. 何秀英（年长）", "1. 何秀英(年轻) 请假", "1. 何秀英 年长不便，请假"]
+    assert [people(line) for line in lines] == [[3], [4], [3, 4]]

@@ -6,7 +6,7 @@ import pytest
 
 from tests.calendar.answers import enter as sign_up
 from tests.calendar.answers import excuse, replies
-from tests.calendar.helpers import loaded, published
+from tests.calendar.helpers import invited, loaded, published
 from tests.members.people import appoint, enrol, enter, take_part, transfer
 from tests.organisation.helpers import branch, change
 from tests.support.cast import account, member, unit
@@ -179,3 +179,9 @@ def test_sign_in_sheet_tells_namesakes_apart_without_their_month_of_birth(visito
         enrol("张伟", short="东一", birth=f"{year}-05-01")
     words = visitor("feng").open(f"/calendar/events/{published().id}/sign-in-sheet").words
     assert ("张伟（年长）" in words, "张伟（年轻）" in words, "1960" in words) == (True, True, False)
+
+
+@pytest.mark.parametrize(("audience", "named"), [(["樵东村"], "樵东村"), (["樵东村", "东二"], "西樵镇")])
+def test_sign_in_sheet_names_the_one_village_for_which_the_office_planned(visitor, audience, named):
+    event = published("西樵镇", kinds=("joint_meeting",), audience=audience, **invited("何炳坤"))
+    assert f"单位 {unit(named).name} 时间" in visitor("zhou").open(f"/calendar/events/{event.id}/sign-in-sheet").words

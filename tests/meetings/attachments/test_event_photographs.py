@@ -88,7 +88,7 @@ def test_declined_photographs_stay_out_and_a_later_one_brings_the_row_up_again(d
 def test_change_at_the_event_is_offered_once(taken, in_db, field, value, warning, row, followed, is_ticked):
     assert f"东一的会议记录里{warning}" in change(taken, **{field: value})
     assert row in taken.summary()
-    assert "活动的照片和记录里的不一样" in taken.clerk.open(TO_SIGN).words
+    assert "照片还没有确认" in Clerk(taken.clerk, TO_SIGN).page
     taken.confirm(**{} if is_ticked else {"photographs": None})
     assert (captions(in_db), taken.summary()) == (followed if is_ticked else ["旧", ""], "")
 

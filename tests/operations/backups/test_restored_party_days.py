@@ -77,7 +77,7 @@ def test_switch_to_sign_up_and_back_keeps_the_last_word_of_each_member(restore, 
     restore(backup)
     clerk, phone = visitor("feng"), visitor()
     assert "麦小苗 已报名 第 1 号" in clerk.open(f"{path}/replies").words
-    assert "活动改成了自愿报名。线上参加不用报名" in phone.open(away)
+    assert "您已回复线上参加。线上参加不用报名" in phone.open(away)
     assert "已有 2 人报名" in clerk.fill_in(f"{path}/edit", audience="units", capacity="", status=422)
     press(phone, seated, "withdrawal")
     clerk.fill_in(f"{path}/replies", f"{path}/sign-ups/{waiting_id}/withdrawal")
