@@ -7,6 +7,7 @@ from flask_migrate import downgrade, upgrade
 from sqlalchemy import select
 
 from tests.meetings.duties.helpers import bare, begin, board, enable, final, unit_id
+from tests.meetings.helpers import loaded
 from tests.rulebook.rules import set_rule
 from tests.support.cast import account
 from tests.support.days import stop_clock
@@ -66,7 +67,7 @@ def test_only_the_life_meeting_of_the_second_half_has_grace(context):
     assert [states(LAST_YEAR, today, "life_meeting") for today in (date(2027, 3, 31), date(2027, 4, 1))] == [
         ["2026年上半年 LATE 2026-06-30", f"2026年下半年 {state} 2027-03-31"] for state in ("OPEN", "LATE")
     ]
-    final("东一", date(2027, 1, 15), "life_meeting").sitting.year = 2026
+    loaded(final("东一", date(2027, 1, 15), "life_meeting").id).sitting.year = 2026
     db.session.commit()
     assert [duty.is_met for duty in duties(LAST_YEAR, "life_meeting")] == [False, True]
 
@@ -93,7 +94,8 @@ def test_waiver_holds_only_for_its_own_period(context):
     waive(duties(LAST_YEAR)[0])
     assert (waived_after("year"), waived_after("half_year")) == ([], ["2026年上半年"])
     unwaive_duty(duties(LAST_YEAR)[0], by=account("zhou"))
-    assert (waived_after("half_year"), waived_after("quarter")) == ([], ["2026年第1季度"])
+    assert not duties(LAST_YEAR)[0].is_waived
+    assert waived_after("quarter") == ["2026年第1季度"]
 
 
 @pytest.mark.long

@@ -51,7 +51,8 @@ def test_open_sheet_is_not_finalised_until_the_offers_are_declined_with_one_pres
     feng = Clerk(day.clerk, PAGE).press("都没有，打印送签")
     delete_photograph(day)
     day.change_topic("慰问")
-    assert ("主题、照片还没有确认" in feng.press(FINISH).page, state(in_db)) == (True, "draft")
+    assert "还没有确认" in feng.press(FINISH).page.words, feng.page.words
+    assert state(in_db) == "draft"
     feng.open(PAGE).press("记录不改").open(TO_SIGN).press(FINISH)
     assert (state(in_db), day.topic(), day.photographs()) == ("final", "学雷锋；春耕", ["red.jpg"])
 

@@ -24,13 +24,15 @@ ROWS = [
     ["会风松散", "严格请假制度", "李丽华", "长期坚持"],
 ]
 LABELS = ["存在问题", "整改措施", "责任人", "整改时限"]
-LABELLED = "\n".join("，".join(map("：".join, zip(LABELS, row, strict=True))) for row in ROWS)
+HEAD = "时间：2026年12月26日\n缺席：无\n一、整改清单\n"
+LABELLED = HEAD + "\n".join("，".join(map("：".join, zip(LABELS, row, strict=True))) for row in ROWS)
 FIXES = [("学习少", "每月学习一次", "李丽华", "2027-03-31"), ("会风松散", "严格请假制度（长期坚持）", "李丽华", "None")]
 
 
 def word_table():
     document = Document()
-    document.add_paragraph("一、整改清单")
+    for line in HEAD.splitlines():
+        document.add_paragraph(line)
     table = document.add_table(0, len(LABELS))
     for row in (LABELS, *ROWS):
         for cell, text in zip(table.add_row().cells, row, strict=True):
@@ -68,7 +70,7 @@ def test_fix_without_a_problem_stays_on_the_list_and_is_printed_once(visitor, in
 
 
 def test_fixes_of_an_open_text_join_the_list_with_one_press(visitor, in_db):
-    feng = begun(visitor, f"{LABELLED}\n整改措施：办夜校。责任人：罗耀祥。", kind="支部委员会")
+    feng = begun(visitor, f"{LABELLED}\n整改措施：办夜校。责任人：罗耀祥。")
     for _ in range(3):
         feng.press("记入")
     assert in_db(fixes) == [*FIXES, ("未写明", "办夜校", "罗耀祥", "None")]
