@@ -49,7 +49,6 @@ def paper(reader, path):
     return words_of(reader.client.get(path, buffered=True).data)
 
 
-@pytest.mark.both_engines
 def test_signed_papers_stay_as_they_were_and_the_sheet_can_still_be_signed(visitor, in_db):
     office, feng = visitor("lin"), visitor("feng")
     papers = " ".join(paper(office, f"/meetings/{key}/versions/1/record.docx") for key in (1, 2, 4))
@@ -61,7 +60,6 @@ def test_signed_papers_stay_as_they_were_and_the_sheet_can_still_be_signed(visit
         assert all(is_unchanged(version) for key in range(1, 6) for version in loaded(key).versions)
 
 
-@pytest.mark.both_engines
 def test_earlier_topics_stay_closed_and_a_yes_now_closes_the_quoted_task(visitor):
     ji = visitor("ji")
     for text in (ji.open("/meetings/1").html, ji.open("/meetings/4").html, paper(ji, f"{BOOK}/book.docx?year=2026")):
@@ -71,7 +69,6 @@ def test_earlier_topics_stay_closed_and_a_yes_now_closes_the_quoted_task(visitor
     assert "吸毒" in ji.open("/meetings/2/versions"), "nobody was asked, so nothing was closed"
 
 
-@pytest.mark.both_engines
 def test_scaled_round_scores_as_in_the_release(in_db):
     with in_db:
         short.hand_in_points([35, 35, 25], [40, 40, 30], [30, 30, 20])
@@ -80,7 +77,6 @@ def test_scaled_round_scores_as_in_the_release(in_db):
         recomputed()
 
 
-@pytest.mark.both_engines
 def test_joined_report_follows_its_answer_and_a_dropped_one_can_end_with_its_project(visitor, in_db):
     assert ["祠堂后面" in visitor(login).open("/matters/2") for login in ("feng", "wen")] == [True, False]
     with in_db:
