@@ -49,7 +49,7 @@ def test_judge_reads_the_application_until_scoring_closes(file_url, visitor, lin
     for page in (judge.open(DAY), judge.open("/sheets/4")):
         assert marked_words(page) == ALL
         assert page.html.count(REASON) == 1, "a text beside full marks does not travel"
-        assert "和下一轮的评委" in page
+        assert "下一轮的评委看得到原因" in page
     assert marked_words(judge.open(PRINT)) == {REASON}
     assert REASON in visitor("feng").open("/stations/4/self-marks")
     assert opens(judge, file_url)

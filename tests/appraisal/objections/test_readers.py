@@ -53,7 +53,7 @@ def test_reason_for_lost_points_names_the_station_that_reads_it(visitor, notice_
 
     in_db(lambda: upheld(1))
     for path in ("/sheets/1", "/sheets/day"):
-        assert "扣分原因站点看得到，不署名" in visitor("judge-b").open(path), path
+        assert "站点看得到各项平均分和扣分原因，不署名" in visitor("judge-b").open(path), path
     in_db(deduct)
     page = visitor("feng").open(STAR)
     assert ("缺签到表" in page, "评委b" in page) == (True, False)
