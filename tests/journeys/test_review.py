@@ -34,8 +34,11 @@ def test_review_is_recorded_without_a_mouse(walker, house):
     expect(page.locator("#attendance")).to_be_focused()
     reach(feng, page.locator("summary", has_text="勾选线上参加的人"))
     reach(feng, page.get_by_label("罗耀祥 线上"), "Space")
+    feng.sees("缺席 2 人，线上 2 人，其余 6 人到会")
+    reach(feng, page.get_by_label("何炳坤 线上"), "Space")
+    reach(feng, page.get_by_role("checkbox", name="罗耀祥 外出务工"), "Space")
     feng.step("attendance")
-    reach(feng, page.get_by_role("button", name="缺席 2 人，线上 2 人，其余 6 人到会"))
+    reach(feng, page.get_by_role("button", name="缺席 3 人，线上 2 人，其余 5 人到会"))
     feng.waits_for(page.locator("#attendance.done"))
     reach(feng, page.get_by_role("link", name="登记民主测评"))
     feng.sees("保存，其余 2 人合格")
@@ -51,5 +54,5 @@ def test_review_is_recorded_without_a_mouse(walker, house):
     feng.step("answered")
     reach(feng, page.get_by_role("button", name="提交主持人确认"))
     feng.sees("待温家兴确认")
-    assert set(house.ask(select(Attendance.name).filter_by(presence=Presence.ONLINE))) == {"罗耀祥", "黄国权"}
+    assert set(house.ask(select(Attendance.name).filter_by(presence=Presence.ONLINE))) == {"何炳坤", "黄国权"}
     assert len(house.ask(select(Assessment.name).filter_by(grade=Grade.EXCELLENT))) == 4

@@ -62,7 +62,7 @@ def test_attendance_is_asked_if_the_text_contradicts_the_ticks(day, head):
 def test_replies_without_ticks_propose_no_attendance(day):
     day.begin()
     assert ("主持人" in day.summary(), "到会" in day.summary()) == (True, False)
-    assert f"记为线上，没有参加的请勾选：{ONLINE}" in day.clerk.open(PAGE).words
+    assert Clerk(day.clerk, PAGE).ticked("online") == [f"{ONLINE} 线上"]
 
 
 @pytest.mark.parametrize("query", ["", "?change=attendance"])
@@ -117,7 +117,7 @@ def test_denied_leave_is_stored_as_unexcused_alone_and_pointed_out(day, in_db):
 def test_away_member_is_ticked_as_absent_without_ticks_at_the_door(day, is_unticked, mark):
     day.begin()
     day.confirm()
-    Clerk(day.clerk, PAGE).press("1 人" if is_unticked else "缺席 2 人，其余", "attendance")
+    Clerk(day.clerk, PAGE).press("1 人" if is_unticked else "缺席 2 人，线上 1 人", "attendance")
     assert day.marks(AWAY, ONLINE) == [mark, ("线上", None)]
 
 

@@ -104,5 +104,8 @@ def test_sheet_keeps_a_total_that_was_accepted_in_an_earlier_release(visitor, in
 def test_absentee_does_not_get_the_reason_of_a_member_of_another_branch(visitor, in_db):
     in_db(lambda: enrol("李波", short="东二"))
     wen = begun_with(visitor, in_db, "何炳坤因病请假，李丽华休产假，李波出差。", "东二")
-    reasons = [wen.tree.xpath(f"//label[starts-with(., '{name}')]/small/text()") for name in ("何炳坤", "李丽华")]
+    reasons = [
+        wen.tree.xpath(f"//*[@data-counted]/label[starts-with(., '{name}')]/small/text()")
+        for name in ("何炳坤", "李丽华")
+    ]
     assert reasons == [["因病"], []]
