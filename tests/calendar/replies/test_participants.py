@@ -183,5 +183,5 @@ def test_sign_in_sheet_tells_namesakes_apart_without_their_month_of_birth(visito
 
 @pytest.mark.parametrize(("audience", "named"), [(["樵东村"], "樵东村"), (["樵东村", "东二"], "西樵镇")])
 def test_sign_in_sheet_names_the_one_village_for_which_the_office_planned(visitor, audience, named):
-    event = published("西樵镇", kinds=("joint_meeting",), audience=audience, **invited("何炳坤"))
+    event = published("西樵镇", kinds=("joint_meeting",), **invited("何炳坤") | {"audience": audience})
     assert f"单位 {unit(named).name} 时间" in visitor("zhou").open(f"/calendar/events/{event.id}/sign-in-sheet").words

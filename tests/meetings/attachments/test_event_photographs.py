@@ -71,7 +71,7 @@ def test_declined_photographs_stay_out_and_a_later_one_brings_the_row_up_again(d
     assert (day.photographs(), day.summary()) == ([], "")
     day.add_photographs("orange")
     assert ticks(Clerk(day.clerk, PAGE)) == [True]
-    day.confirm()
+    day.confirm(photographs=[8])
     assert day.photographs() == ["orange.jpg"]
     assert "不收入记录" not in day.clerk.open(day.path)
 
@@ -89,7 +89,7 @@ def test_change_at_the_event_is_offered_once(taken, in_db, field, value, warning
     assert f"东一的会议记录里{warning}" in change(taken, **{field: value})
     assert row in taken.summary()
     assert "照片还没有确认" in Clerk(taken.clerk, TO_SIGN).page
-    taken.confirm(**{} if is_ticked else {"photographs": None})
+    taken.confirm(photographs=[1] if is_ticked else None)
     assert (captions(in_db), taken.summary()) == (followed if is_ticked else ["旧", ""], "")
 
 

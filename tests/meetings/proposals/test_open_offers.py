@@ -23,7 +23,7 @@ def day(visitor, in_db):
     day.add_photographs("red")
     day.tick_all()
     day.begin()
-    day.confirm()
+    day.confirm(photographs=[1])
     return day
 
 
@@ -51,9 +51,9 @@ def test_open_sheet_is_not_finalised_until_the_offers_are_declined_with_one_pres
     feng = Clerk(day.clerk, PAGE).press("都没有，打印送签")
     delete_photograph(day)
     day.change_topic("慰问")
-    assert "还没有确认" in feng.press(FINISH).page.words, feng.page.words
+    assert "还没有确认" in feng.press(FINISH).page
     assert state(in_db) == "draft"
-    feng.open(PAGE).press("记录不改").open(TO_SIGN).press(FINISH)
+    feng.open(PAGE).press("记录不改", "next-step", photographs="1").open(TO_SIGN).press(FINISH)
     assert (state(in_db), day.topic(), day.photographs()) == ("final", "学雷锋；春耕", ["red.jpg"])
 
 
@@ -80,7 +80,8 @@ def test_open_joint_sheets_are_not_finalised_after_a_new_theme(visitor, in_db):
 def test_photograph_that_one_joint_record_took_is_answered_for_the_others(visitor, in_db):
     path = f"/calendar/events/{joint_event(in_db)}/photographs"
     visitor("su").post(path, status=303, photograph=(BytesIO(photograph("red")), "1.jpg"))
-    clerk = begin_jointly(visitor, joint_minutes(), colours=[]).open(PAGE).press("都对")
+    clerk = begin_jointly(visitor, joint_minutes(), colours=[]).open(PAGE)
+    clerk.press("都对", "next-step", photographs="1")
     clerk.open("/meetings/1/together").press(SIGN, shares_photographs=[]).press(FINISH)
     assert in_db(lambda: [(loaded(key).state.value, len(loaded(key).files)) for key in (1, 2)]) == [
         ("final", 1),
