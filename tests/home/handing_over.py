@@ -44,6 +44,11 @@ def leaver_of(login):
     return leaver_or_404(member_id=0, account_id=account(login).id)
 
 
+def proposals_for(login):
+    """Return the form's values that hand over everything. For somebody with several roles, it chooses nothing."""
+    return {part.key: part.proposal.value for part in parts_of(leaver_of(login))}
+
+
 def sent_for(login, heir, since=None):
     """Send a handover by the office, with its proposals."""
     leaver = leaver_of(login)

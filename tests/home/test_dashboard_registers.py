@@ -148,7 +148,7 @@ DASHBOARDS = (
         "aan": [
             "0 2 处授权和任职不一致；温家兴、陈立民 /grants/review", "书记潘秀珍还不能登录；樵东村潘秀珍 /grants/review",
         ],
-        "lin": ["0 温家兴的工作未交接；现任书记是潘秀珍 /accounts/10/handover"],
+        "lin": ["0 温家兴的工作未交接；樵东村：现任书记是潘秀珍 /accounts/10/handover?role=10"],
     }),
     (lambda: (head_of_village("何炳坤"), grants("hebo", **ENDED)), {
         "hebo": ["您任樵东村书记，待授权；安全管理员授权以后，这里会列出要办的事 /me"],

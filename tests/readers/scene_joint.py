@@ -7,6 +7,7 @@ from tests.meetings.helpers import kinds_of, loaded, started
 from tests.meetings.ready import made_ready
 from tests.meetings.village import open_account
 from tests.members.people import enrol
+from tests.readers.scene_records import deny_criticism
 from tests.support.actions import confirm
 from tests.support.cast import member, person, unit
 from tests.support.days import ago
@@ -91,12 +92,6 @@ def later_criticism(stage):
     stage.assert_shown("ji", f"/meetings/{guest}", "closed-later.text")
     stage.press("feng", f"/meetings/{own}/answers", question="criticism", value="yes")
     stage.assert_shown("si", f"/meetings/{guest}", "closed-later.text")
-
-
-def deny_criticism(stage, login, key):
-    with stage.app.app_context():
-        stamp = criticism_stamp(loaded(key))
-    stage.press(login, f"/meetings/{key}/answers", question="criticism", value="no", stamp=stamp)
 
 
 def awaited_answer(stage, name, days_ago):
