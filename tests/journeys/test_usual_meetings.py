@@ -125,7 +125,7 @@ def test_record_can_be_created_from_pasted_minutes_and_photographs(walker, house
     expect(feng.page.locator(".proposed .value b")).to_contain_text(["东一党群服务站", "温家兴", "冯月好", "关树根"])
     feng.press("都对，记入这 4 项")
     feng.page.get_by_role("group", name="潘秀珍：").get_by_text("公出", exact=True).click()
-    expect(feng.page.locator("#absences-answer .saved")).to_be_visible()
+    feng.waits_for(feng.page.locator("#attendance.done"))
     feng.fill("表决事项", "晒谷场的改建方案")
     assert proposals.first.locator("b").evaluate("figures => figures.getClientRects().length") == 1
     for left, words in ((2, "记为党员大会决议"), (1, "记入任务"), (0, "记入任务")):

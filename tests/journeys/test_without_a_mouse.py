@@ -6,22 +6,10 @@ from playwright.sync_api import expect
 
 from tests.journeys.browser_user import PHONE, measures
 from tests.journeys.judging import card, tap
+from tests.journeys.layout import COVERED
 from tests.meetings.helpers import started
 from tests.meetings.ready import finalised, ready
 from xiqiao.core.db import db
-
-#: Return each control that a bar covers when it has the focus, going down the page and up again.
-COVERED = """() => {
-  const stops = [...document.querySelectorAll('main a, main button, main input, main textarea, main select, main summary')]
-    .filter(each => !each.disabled && each.tabIndex >= 0 && each.checkVisibility({ visibilityProperty: true }));
-  const isBar = each => each && (/fixed|sticky/.test(getComputedStyle(each).position) || isBar(each.parentElement));
-  return [...stops, ...stops.reverse()].filter(each => {
-    each.focus();
-    const shown = each.matches('[type=radio], [type=checkbox]') && each.labels[0] || each;
-    const { left, top, width, height } = shown.getBoundingClientRect();
-    return !isBar(each) && isBar(document.elementFromPoint(left + width / 2, top + height / 2));
-  }).map(each => each.outerHTML.slice(0, 120));
-}"""
 
 
 def test_first_tab_press_visibly_focuses_the_skip_link(walker):
