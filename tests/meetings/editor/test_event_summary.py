@@ -128,10 +128,10 @@ def test_later_theme_is_offered_once_beside_the_stored_one(day, in_db):
     Clerk(day.clerk, PAGE).press("都没有")
     day.change_topic("慰问环卫工")
     assert "学雷锋；慰问环卫工 记录里现在是：学雷锋；春耕" in day.summary()
-    assert "活动的主题和记录里的不一样" in day.clerk.open(TO_SIGN).words
+    assert "主题还没有确认" in Clerk(day.clerk, TO_SIGN).page
     day.confirm()
     assert (day.topic(), day.summary()) == ("学雷锋；慰问环卫工", "")
-    assert "不一样" not in day.clerk.open(TO_SIGN).words
+    assert "登记签字并定稿" in day.clerk.open(TO_SIGN)
 
 
 def test_theme_that_was_cleared_at_the_event_is_offered_once(day, in_db):

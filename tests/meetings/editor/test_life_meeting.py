@@ -20,7 +20,7 @@ from xiqiao.meetings.reading.tasks import TaskReading
 
 PAGE = "/meetings/1/minutes"
 FIX = "由李丽华负责，3月底前安排一次现场党课"
-TEXT = f"一、述职\n何炳坤作风拖沓。\n二、查摆问题\n1. 党课形式单一。{FIX}。"
+TEXT = f"一、述职\n何炳坤作风拖沓。\n二、查摆问题\n1. 问题：党课形式单一。{FIX}。"
 
 
 def life_meeting(visitor):
@@ -66,13 +66,13 @@ def test_task_that_was_typed_is_not_offered_again(visitor):
     assert not any(offer.startswith("交给") for offer in feng.open(PAGE).offers())
 
 
-def test_problem_is_taken_from_the_words_before_the_task(context):
+def test_problem_is_taken_only_from_a_label_before_the_task(context):
     for kind, before, problem in [
-        ("life_meeting", "四、整改\n1. 党课形式单一。", "党课形式单一"),
+        ("life_meeting", "四、整改\n1. 党课形式单一。", "未写明"),
         ("life_meeting", "问题1：党课形式单一。\n", "党课形式单一"),
-        ("life_meeting", "四、整改措施\n2、", FIX),
+        ("life_meeting", "四、整改措施\n2、", "未写明"),
         ("members_meeting", "二、党课。", ""),
-        ("members_meeting", "何炳坤批评党课太少。", "何炳坤批评党课太少"),
+        ("members_meeting", "问题：党课太少。", "党课太少"),
     ]:
         offer = ClosedTask(TaskReading(FIX, ("李丽华",), None), AgendaItem(text=before + FIX, decision=""))
         assert offer.form_values(Meeting(sitting=Sitting(kinds=kinds_of(kind))))["problem"] == problem

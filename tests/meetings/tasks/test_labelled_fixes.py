@@ -21,12 +21,12 @@ from xiqiao.meetings.tasks.actions import withdraw_task
 
 ROWS = [
     ["学习少", "每月学习一次", "李丽华", "3月31日"],
-    ["会风松散", "严格请假制度", "李丽华", "长期坚持"],
+    ["会风松散", "严肃会场纪律", "李丽华", "长期坚持"],
 ]
 LABELS = ["存在问题", "整改措施", "责任人", "整改时限"]
 HEAD = "时间：2026年12月26日\n缺席：无\n一、整改清单\n"
 LABELLED = HEAD + "\n".join("，".join(map("：".join, zip(LABELS, row, strict=True))) for row in ROWS)
-FIXES = [("学习少", "每月学习一次", "李丽华", "2027-03-31"), ("会风松散", "严格请假制度（长期坚持）", "李丽华", "None")]
+FIXES = [("学习少", "每月学习一次", "李丽华", "2027-03-31"), ("会风松散", "严肃会场纪律（长期坚持）", "李丽华", "None")]
 
 
 def word_table():
