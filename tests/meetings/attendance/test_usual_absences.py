@@ -65,7 +65,7 @@ def test_only_long_term_absences_from_the_last_meeting_of_the_same_kind_are_offe
         last_meeting({}, 9, kinds=("committee_meeting",))
         last_meeting({}, 8, branch="东二")
         void(last_meeting({}, 7), "记重了", by=None, at=now())
-    feng = begun(visitor).absent("郭美玲", "公出").press("保存", "attendance").press("同上次：缺席 2 人")
+    feng = begun(visitor).absent("郭美玲", "公出").press("保存", "attendance").press("同上次：缺席 3 人")
     assert "缺席 3 人" in feng.page
     assert in_db(lambda: absences(6)) == USUAL | {"郭美玲": AbsenceReason.DUTY}
 
@@ -83,9 +83,7 @@ def test_event_arrivals_take_precedence_over_last_meetings_absences(visitor, in_
 
 def test_members_registered_as_away_are_suggested_as_absent(visitor, in_db):
     in_db(lambda: enter(member("郭美玲"), FactKind.AWAY, str(ago(40))))
-    labels = begun(visitor, "关树根因病请假。").tree.find_class("suggested")
-    assert labels[-1].text_content() == "关树根 因病"
-    assert "郭美玲 外出务工" in [label.text_content() for label in labels]
+    assert {"关树根 因病", "郭美玲 外出务工"} <= {*begun(visitor, "关树根因病请假。").ticked("ticked")}
 
 
 def test_as_last_time_names_and_counts_a_member_who_has_gone_away_since(visitor, in_db):

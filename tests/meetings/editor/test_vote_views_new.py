@@ -63,4 +63,4 @@ def test_htmx_response_replaces_the_vote_form_on_error_and_the_vote_list_on_succ
     for in_favour, status, target in ((1, 422, "#new-vote"), (9, 200, "#votes")):
         part = feng.post(url(), htmx=True, status=status, subject="修路", method="hands", in_favour=in_favour)
         assert part.response.headers["HX-Retarget"] == target
-    assert ("更正" in part, '<section id="finish"' in part) == (True, True)
+    assert ("更正" in part, 'id="next-step"' in part) == (True, True)
