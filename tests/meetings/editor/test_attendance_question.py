@@ -32,7 +32,9 @@ def test_pasted_review_becomes_final_in_fourteen_presses(visitor, in_db):
     )
     feng.press("缺席 3 人，线上 1 人，其余 6 人到会").press("登记民主测评")
     assert len(feng.ticked("grade_")) == 7
-    feng.press("保存，其余").press("交给何炳坤").press("交办").press("没有表决，打印送签").press("登记签字并定稿")
+    feng.press("保存，其余").press("交给何炳坤").press("交办").press("没有表决，打印送签")
+    assert feng.page.words.partition("落实：")[2].partition("前）")[0].count("每月走访困难群众一次") == 1
+    feng.press("登记签字并定稿")
     assert feng.clicks + 2 <= 14, "pasting and the print dialog are two"
     assert in_db(lambda: loaded(1).state.value) == "final"
     assert in_db(not_in_room) == {"关树根": "因病", "罗耀祥": "外出务工", "潘秀珍": "因事", "黄国权": "线上"}
