@@ -56,7 +56,7 @@ def test_kind_changes_no_reader_before_or_after_the_answer_about_criticism(with_
             ji.open(f"{FILES}/1", status)
             assert status == 200 or "files/1" not in ji.client.get("/meetings/1/documents/print").text
         if status == 403:
-            feng.open("/meetings/1/minutes").press("没有 上级")
+            feng.open("/meetings/1/minutes").press("没有", "criticism")
 
 
 def test_caption_is_never_lost(with_pictures, in_db):
@@ -84,7 +84,7 @@ def test_scan_and_picture_of_a_record_kept_elsewhere_become_no_photograph(with_p
 
 def test_final_record_keeps_the_kinds_of_its_pictures(with_pictures, in_db):
     feng = with_pictures(2).press(TO_PHOTOGRAPH)
-    answered(feng.open("/meetings/1/minutes")).press("没有 上级").press("没有表决")
+    answered(feng.open("/meetings/1/minutes")).press("没有", "criticism").press("没有表决")
     feng.open("/meetings/1/confirmation/paper").press("登记签字并定稿")
     change(feng, "attachment", 1, status=409)
     change(feng, "photograph", 2, status=409)

@@ -17,6 +17,7 @@ from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.calendar.replies.attendance_list import own_attendance_list
 from xiqiao.calendar.replies.participants import expected_people
 from xiqiao.calendar.replies.seats import assign_seats
+from xiqiao.calendar.replies.sign_ups import seats_at
 from xiqiao.core.clock import now
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.meetings.attendance.models import AbsenceReason, Presence
@@ -76,15 +77,16 @@ def test_proposal_and_joint_page_agree_with_the_staffs_list(app, seed):
         assert has_sign_up or set(on_list) == facts.keys()
 
         records = [*map(committed, start_record(outline_of(event, [*map(unit, BRANCHES)]), event=event))]
-        absent = set()
+        absent, signed_up = set(), set(seats_at(event))
         for record in records:
             roll = [line.member_id for line in record.attendance if line.is_expected]
             unticked = ("unknown", "coming") if ids("arrived", among=roll) else ()
+            unticked += ("unknown",) if signed_up.intersection(roll) else ()
             absent |= (expected := ids("leave", "away", *unticked, among=roll))
             proposal = event_list(record)
             stored = {line.member_id for line in record.attendance if line.presence is Presence.ABSENT and line.note}
             assert (stored, stored | proposal.absent.keys()) == (ids("leave", among=roll), expected)
             assert set(proposal.online) == ids("online", among=roll)
         joint = JointMeeting(records)
-        assert (joint.proposed_absences.keys(), joint.online.keys()) == (absent, ids("online"))
+        assert (joint.proposed_absences.keys(), set(joint.online_ids)) == (absent, ids("online"))
         assert {joint.proposed_absences[key] for key in ids("away")} <= {AbsenceReason.WORK_AWAY}

@@ -104,7 +104,7 @@ def test_printed_rectification_list_shows_problems_that_are_not_criticism(visito
     liang = visitor("liang")
     assert "公开不及时" in liang.open("/tasks/1")
     for text in (liang.open(url), words_of(liang.client.get(f"{url}.docx").data)):
-        for words in ("支部委员会《十一月党员大会》", "=站务公开不及时", "党支部书记（签字）"):
+        for words in ("支部委员会《十一月党员大会》", "=站务公开不及时", "党组织书记（签字）"):
             assert words in text
 
 

@@ -99,4 +99,4 @@ def test_forms_and_message_say_when_a_task_appears_on_the_dashboard(visitor, in_
         page = feng.open(given.location)
         assert f"任务已交办。{message}" in page
         assert (f"量路{due_on}号" in feng.open("/")) is is_on_dashboard
-    assert f'<p class="soft">{TaskForm.dashboard_hint}' in page.html, "the hints of fields in a line are hidden"
+    assert f'<p class="hint">{TaskForm.dashboard_hint}' in page.html, "the hints of fields in a line are hidden"
