@@ -92,7 +92,7 @@ def test_impossible_days_people_and_writers_are_refused(feng, absent, in_db, vis
 def test_note_stays_beside_a_corrected_record_unless_it_is_typed_over_there(feng, absent, in_db):
     note(feng, absent[1], members=[absent[1][0], absent[2][0]])
     in_db(lambda: reopen(loaded(1), "漏记"))
-    changes = {f"m{absent[1][0]}-note": "出院了", f"m{absent[2][0]}-made_up_how": "看录像"}
+    changes = {f"m{absent[1][0]}-note": "住院，已经出院", f"m{absent[2][0]}-made_up_how": "看录像"}
     feng.fill_in(f"{RECORD}/attendance", act="save", **changes)
     in_db(lambda: confirm(loaded(1)))
     assert [row[1:] for row in in_db(make_ups)] == [("自学", ""), ("上门送学", "冯月好"), ("看录像", "")]
