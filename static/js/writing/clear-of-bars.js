@@ -2,7 +2,7 @@
 (() => {
   'use strict';
 
-  const GAP = 16;
+  const GAP = 32;
 
   const padding = (selector, edge) => {
     const cover = document.querySelector(selector);
