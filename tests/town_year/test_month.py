@@ -88,7 +88,7 @@ def test_plain_month_with_one_leave_takes_at_most_15_presses(town):
     assert f"应到 {len(FIRST_NAMES)} 人，实到 7 人" in clerk.text
 
 
-def test_month_with_theme_photograph_and_distant_members_takes_at_most_17_presses(town):
+def test_month_with_theme_photograph_and_distant_members_takes_at_most_15_presses(town):
     with town.intranet.app_context():
         enter(member(AWAY), FactKind.AWAY, "2026-02-01")
         db.session.execute(db.update(Event).values(online="腾讯会议 123456789"))
@@ -105,7 +105,7 @@ def test_month_with_theme_photograph_and_distant_members_takes_at_most_17_presse
         clerk.click_name("上传", near="＋加照片")
         town.clicks -= 1  # with scripts, choosing the file sends it
         summary = record(clerk)
-    assert before + town.clicks <= 17
+    assert before + town.clicks <= 15
     assert all(words in summary for words in ("腾讯会议 123456789", f"线上： {ONLINE}", f"{AWAY}（外出务工）"))
     clerk.click("下载 Word")
     paper = material.word_text(clerk.download)

@@ -87,7 +87,7 @@ def test_clerk_enters_leave_and_online_on_the_list_of_sign_ups(visitor):
 def test_undone_entry_gives_the_seat_back(visitor):
     key, feng = planned(SEATED, capacity=2), visitor("feng")
     assert_undo_restores(
-        "calendar.replies.sign_up_views.enter_all", feng, lambda: entered(feng, key, "excused", SEATED)
+        "calendar.replies.sign_up_views.enter_others", feng, lambda: entered(feng, key, "excused", SEATED)
     )
 
 
