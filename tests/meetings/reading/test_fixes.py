@@ -1,6 +1,7 @@
 """Tasks that are written with labels or in a table, and the owners of a sentence. All people are invented."""
 
 from datetime import date
+from operator import add
 
 import pytest
 
@@ -40,7 +41,7 @@ def word_table(*rows):
 def test_labels_are_read_whatever_separates_them(label, between):
     labels = [label.format(name) for name in ("问题", "整改措施", "责任人", "整改时限")]
     fixes = ["学习少", "每月学习一次", "孙建平", "3月31日"], ["走访少", "每季度走访", "邹海涛", "6月底前"]
-    lines = (f"{number}." + between.join(map(str.__add__, labels, fix)) for number, fix in enumerate(fixes, 1))
+    lines = (f"{number}." + between.join(map(add, labels, fix, strict=True)) for number, fix in enumerate(fixes, 1))
     assert fixes_in("三、整改清单\n" + "\n".join(lines) + "\n四、书记总结") == [STUDY, VISITS]
 
 
