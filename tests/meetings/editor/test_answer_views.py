@@ -62,7 +62,7 @@ def test_text_with_new_criticism_is_restricted_until_the_recorder_reviews_it(vis
     assert is_read_outside(visitor, "不够大胆")
     feng.press("保存", "items", **{"item1-text": f"{CRITICISM}何炳坤作了自我批评。"})
     assert "批评意见" in feng.open_questions
-    assert "原文刚刚改过" in stale.press("没有", "criticism").page
+    assert "原文或回答刚刚改过" in stale.press("没有", "criticism").page
     feng.press("有", "criticism").press("保存", "items", **{"item1-text": "不够大胆。"})
     assert not is_read_outside(visitor, "不够大胆")
 
