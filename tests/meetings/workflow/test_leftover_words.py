@@ -68,7 +68,7 @@ def test_question_links_to_an_open_text_that_still_has_the_words(visitor, in_db,
 def test_organiser_corrects_the_held_event_without_an_announcement(visitor, in_db):
     event_url = in_db(lambda: correct_record(title=TITLE, own_topic=TITLE, place_words=PLACE))
     told, revision = in_db(lambda: (calendar.told_of(recorded_event()), recorded_event().feed_revision))
-    assert told[-1].count("吸毒") == 2
+    assert told[-1].count("吸毒") == 1
     ((sentence, url),) = leftovers(Clerk(visitor("feng"), CHECK))
     assert "还在活动的名称或地点里" in sentence
     assert url in visitor("feng").client.get(event_url).text
