@@ -36,7 +36,7 @@ def open_rows(rows: Sequence[ChainRow]) -> list[ChainRow]:
     return [row for row in rows if not row.line.is_remark and row.member not in chosen]
 
 
-class Choice(NamedTuple):
+class ShownChoice(NamedTuple):
     value: str
     label: str
     is_chosen: bool
@@ -49,8 +49,8 @@ class ShownLine(NamedTuple):
     quotation: str
     #: Id of the only member whom the line can mean. Without one, the clerk chooses among `people`.
     member_id: int | None
-    people: list[Choice]
-    answers: list[Choice]
+    people: list[ShownChoice]
+    answers: list[ShownChoice]
     is_asked: bool
 
 
@@ -95,9 +95,11 @@ class ChainCheck:
             label, note = "有同名的", ""
         else:
             label, note = "没有认出", "（名册里没有这个名字）" if row.people else "（名册里没有这个名字，不登记）"
-        people = [Choice(str(each.id), self._names[each] + self._note(each), each is row.member) for each in row.people]
-        answers = [Choice(kind.value, kind.label, kind is row.answer) for kind in self._kinds]
-        answers.append(Choice("", "不登记", row.is_skipped))
+        people = [
+            ShownChoice(str(each.id), self._names[each] + self._note(each), each is row.member) for each in row.people
+        ]
+        answers = [ShownChoice(kind.value, kind.label, kind is row.answer) for kind in self._kinds]
+        answers.append(ShownChoice("", "不登记", row.is_skipped))
         is_asked = is_open and bool(people) and not row.is_skipped
         return ShownLine(number, label, row.line.text + note, only.id if only else None, people, answers, is_asked)
 
