@@ -64,8 +64,8 @@ def _subjects(text: str) -> Iterator[tuple[str, bool]]:
             yield entry["people"], not entry["denied"]
     clauses = [clause.strip() for clause in _CLAUSE_END.split(text)]
     for before, clause in pairwise(["", *clauses]):
-        if entry := _LIST.fullmatch(clause):
-            yield entry["people"], True
+        if listed := _LIST.fullmatch(clause):
+            yield listed["people"], True
         elif (call := _CLAUSE.fullmatch(clause)) and not _ABSENCE.search(clause):
             yield call["people"], not call["denied"]
         elif (call := _SEQUEL.fullmatch(clause)) and _SUBJECT.fullmatch(before) and not _ABSENCE.search(before):
