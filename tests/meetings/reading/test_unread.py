@@ -300,6 +300,7 @@ def afar(text):
         ("应到8人，实到8人\n", "会议号 123 456 789", "\n一、学习文件。"),
         ("应到8人，实到8人\n一、学习文件。\n", "注：罗耀祥通过视频参会", "。"),
         ("应到8人，实到8人\n一、学习文件。\n", "罗耀祥通过钉钉会议系统在线参加", "。"),
+        ("应到8人，实到8人\n一、学习文件。\n", "罗耀祥通过视频方式全程参加", "。"),
     ],
 )
 def test_words_on_joining_from_afar_are_quoted_instead_of_taking_the_head_count(before, words, after):
