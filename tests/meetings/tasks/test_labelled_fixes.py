@@ -10,6 +10,7 @@ from tests.meetings.editor.helpers import answered, begun
 from tests.meetings.helpers import loaded
 from tests.meetings.papers.helpers import words_of
 from tests.meetings.ready import ready
+from tests.members.people import enrol
 from tests.support.actions import confirm, give_task, reopen
 from tests.support.cast import account, unit
 from tests.support.days import ago
@@ -59,6 +60,21 @@ def test_fixes_are_saved_as_offered_and_the_village_reads_no_problem(visitor, in
     answered(feng).press("没有表决").open("/meetings/1/confirmation/paper").press("登记签字并定稿")
     read = visitor("liang").open("/meetings/1/documents/rectification").words
     assert ("每月学习一次" in read, "学习少" in read, "松散" in read) == (True, False, False)
+
+
+def test_joint_record_offers_only_the_fixes_of_its_own_members(visitor, in_db):
+    in_db(lambda: enrol("欧阳晴", short="东二"))
+    text = "\n".join(
+        f"问题：{problem}。整改措施：{measure}。责任人：{owners}。整改时限：长期。"
+        for problem, measure, owners in [
+            ("学习少", "办夜校", "李丽华"),
+            ("走访少", "多走访", "欧阳晴"),
+            ("台账乱", "补台账", "李丽华、欧阳晴"),
+        ]
+    )
+    wen = Clerk(visitor("wen"), f"/meetings/new?unit={in_db(lambda: unit('东一').id)}").tick("组织生活会", "东二")
+    wen.press("开始记录", text=text, day="昨天")
+    assert [offered(wen.open(f"/meetings/{key}/minutes")) for key in (1, 2)] == [["交给李丽华…"], ["交给欧阳晴…"]]
 
 
 def test_fix_without_a_problem_stays_on_the_list_and_is_printed_once(visitor, in_db):
