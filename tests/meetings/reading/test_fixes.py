@@ -196,6 +196,9 @@ def test_unclear_or_finished_fix_is_not_offered(text):
         ("请姚桂英同志的儿子回来，由许秋萍负责联系。", "许秋萍"),
         ("姚桂英腿脚不便，3月25日前许秋萍上门。", ""),
         ("3月25日前看望姚桂英。", ""),
+        ("姚桂英住院了，3月5日前支部去看望。", ""),
+        ("由许秋萍负责采购，请陈明记账，3月5日前完成。", "许秋萍 陈明"),
+        ("由许秋萍负责采购，由陈明华负责记账，3月5日前完成。", "许秋萍"),
     ],
 )
 def test_owners_are_those_whom_a_clause_gives_the_task(text, owners):
