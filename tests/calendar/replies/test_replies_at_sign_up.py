@@ -48,6 +48,21 @@ def test_leave_gives_up_the_seat_in_two_taps_and_signing_up_ends_it(visitor):
     assert stored(key) == ({WAITING: "confirmed", SEATED: "waiting"}, [])
 
 
+def test_leave_that_is_confirmed_again_keeps_its_reason(visitor):
+    key, phone = planned(), visitor()
+    card = f"{card_path(SEATED)}/events/{key}"
+    tap(phone, card, "确定请假", reason="住院")
+    tap(phone, card, "确定请假")
+    assert stored(key) == ({}, [(Answer.EXCUSED, "住院")])
+
+
+@pytest.mark.parametrize(("kind", "is_idle"), [("party_day", True), ("training", False)])
+def test_enter_signs_nobody_up_where_a_leave_may_be_meant(visitor, kind, is_idle):
+    page = visitor("feng").open(f"/calendar/events/{planned(kinds=(kind,))}/replies")
+    default = lxml.html.fromstring(page.html).xpath("//form[.//*[@name='names']]//*[@type='submit']")[0]
+    assert ("disabled" in default.attrib) is is_idle
+
+
 @pytest.mark.parametrize(("names", "label"), [([], "线上参加"), ([AWAY], "确定线上参加")])
 def test_away_member_joins_online_and_is_asked_again_if_that_costs_her_seat(visitor, names, label):
     key = planned(*names)
