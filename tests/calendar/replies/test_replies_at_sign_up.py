@@ -82,6 +82,18 @@ def test_last_of_sign_up_leave_and_online_stands():
         answer(event, SEATED)
 
 
+def test_people_without_a_seat_are_ticked_at_the_door_by_name(visitor):
+    event = activity(SEATED, WAITING)
+    excuse(event, "潘秀珍")
+    page = lxml.html.fromstring(visitor("feng").open(f"/calendar/events/{event.id}/arrivals").html)
+    boxes = {
+        box.label.text_content().strip(): "data-by-name" in box.attrib for box in page.xpath("//*[@name='chosen']")
+    }
+    assert [label for label, is_by_name in boxes.items() if not is_by_name] == [SEATED]
+    assert {f"{WAITING} 候补", f"{AWAY} 外出", "潘秀珍 请假"} < boxes.keys()
+    assert any(label.endswith("没有报名") for label in boxes)
+
+
 def test_kind_for_anybody_takes_neither_reply(visitor):
     key, feng = planned(kinds=("training",)), visitor("feng")
     pages = visitor().open(f"{card_path(AWAY)}/events/{key}"), feng.open(f"/calendar/events/{key}/replies")

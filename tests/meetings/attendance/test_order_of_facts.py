@@ -71,10 +71,10 @@ def test_proposal_and_joint_page_agree_with_the_staffs_list(app, seed):
             return {key for key in among if facts[key] in kinds}
 
         listed = own_attendance_list(event)
-        on_list = [member.id for member in listed.people[: listed.expected_count]]
-        assert (listed.arrived_ids, listed.on_leave_ids) == (ids("arrived"), ids("leave", among=on_list))
-        assert listed.by_name_ids.intersection(facts) == ids("leave", "away", "online", among=on_list)
-        assert has_sign_up or set(on_list) == facts.keys()
+        assert (listed.arrived_ids, listed.on_leave_ids) == (ids("arrived"), ids("leave"))
+        unseated_ids = ids("unknown") if has_sign_up else set()
+        assert listed.by_name_ids.intersection(facts) == ids("leave", "away", "online") | unseated_ids
+        assert {member.id for member in listed.people} >= facts.keys()
 
         records = [*map(committed, start_record(outline_of(event, [*map(unit, BRANCHES)]), event=event))]
         absent, signed_up = set(), set(seats_at(event))
