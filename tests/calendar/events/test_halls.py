@@ -101,6 +101,17 @@ def test_setting_a_usual_place_applies_it_to_later_events_that_have_no_place(rep
     assert places("东一") == ["地点待定", "礼堂", "祠堂", "小学", "祠堂"]
 
 
+@pytest.mark.parametrize(("planned", "place"), [("腾讯会议 123", "地点待定，线上"), ("", "线上")])
+def test_place_stays_open_after_an_edit_unless_that_moves_the_event_online(repeat, visitor, planned, place):
+    db.session.execute(update(Place).values(closed_on=soon(-1), closing_reason="停用", opened_on=None))
+    series = repeat(
+        "西樵镇", units=["东一"], since=soon(2), on=today(), until=soon(50), place_words=EACH, online=planned
+    )
+    key = events_of(series, "东一")[0].id
+    visitor("feng").fill_in(f"/calendar/events/{key}/edit", own_topic="走访", online="腾讯会议 123")
+    assert local_place_text(loaded(key)) == place
+
+
 def test_online_event_says_so_wherever_the_station_is_named(party_day, visitor):
     party_day.online = "视频会议 123"
     card, path = card_path(), f"/calendar/events/{party_day.id}"
