@@ -14,7 +14,7 @@ from tests.meetings.helpers import loaded, started
 from tests.meetings.ready import made_ready, page_called
 from tests.meetings.village import open_account
 from tests.members.people import enrol
-from tests.support.actions import confirm, void
+from tests.support.actions import confirm, reopen, void
 from tests.support.cast import person, unit
 from tests.support.once import stored_once
 from xiqiao.core.clock import now
@@ -47,8 +47,8 @@ def begin():
         loaded(key).ask_again(CRITICISM)
 
 
-def write(login, words):
-    meeting = loaded(1)
+def write(login, words, key=1):
+    meeting = loaded(key)
     item = meeting.sitting.minutes
     write_item(meeting, item, {"text": words}, version=item.version, by=person(login), at=now())
 
@@ -231,6 +231,21 @@ def test_record_becomes_final_without_waiting_and_opens_with_the_last_no(visitor
     assert outsider_reads() == {False}
     in_db(lambda: press("deng2没有"))
     assert outsider_reads() == {True}
+
+
+@pytest.mark.parametrize("unlock", [reopen, void])
+def test_waiting_words_that_are_deleted_instead_of_answered_stay_closed_in_the_version(visitor, in_db, unlock):
+    with in_db:
+        begin_critical("feng")
+        press("feng1没有")
+        confirm(made_ready(loaded(1)))
+        unlock(loaded(1), "东二要改原文")
+        write("deng", "学习了党章。", key=2)
+        press("deng2没有")
+        assert not outcome()[1]
+    for page in ("", "/versions", "/versions/1"):
+        assert "酒后打人" not in visitor("ji").open(f"/meetings/1{page}")
+    assert "酒后打人" in visitor("zhou").open("/meetings/1/versions/1")
 
 
 def test_last_no_leaves_a_printed_sheet_valid(visitor, in_db):
