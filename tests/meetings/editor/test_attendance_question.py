@@ -112,3 +112,22 @@ def test_joint_call_asks_whether_the_rest_was_online(visitor, in_db):
     assert "请选择其余的人是到会还是线上参加" in su.page
     su.tick("其余线上").press(SIGN)
     assert sorted(in_db(lambda: not_in_room(1, 2, 3)).values()) == ["因病", "外出务工", *["线上"] * 19]
+
+
+IN_ROOM = "温家兴、冯月好、李丽华、郭美玲、关树根、潘秀珍、罗耀祥、麦小苗"
+
+
+@pytest.mark.parametrize(
+    ("words", "differs"),
+    [
+        ("线上参加：何炳坤", False),
+        (f"参加人员：{IN_ROOM}\n线上参会人员：何炳坤", False),
+        (f"参加人员：{IN_ROOM}\n何炳坤通过视频参加。", False),
+        ("现场参加：温家兴、冯月好\n线上参加：何炳坤", True),
+        ("现场参加：温家兴、冯月好，线上参加：何炳坤", True),
+    ],
+)
+def test_callers_are_only_a_part_of_those_who_came(visitor, words, differs):
+    feng = begun(visitor, f"{HEAD}请假：{AWAY}（务工）\n{words}\n一、学习").press("都对")
+    feng.press("缺席 1 人，线上 1 人，其余 8 人到会").press("都没有，打印送签")
+    assert ("修改出席情况" in feng.page) is differs

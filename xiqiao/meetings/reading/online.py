@@ -19,7 +19,8 @@ _HOW = rf"[均都]?(?P<denied>[未没]有?能?|不能|无法)?(?:通过|以|[采
 _CLAUSE = re.compile(rf"(?P<people>{_PEOPLE})(?:{_WHY})?{_HOW}")
 _SEQUEL = re.compile(_HOW)
 _SUBJECT = re.compile(rf"(?P<people>{_PEOPLE})(?:{_WHY})?")
-_LIST = re.compile(rf"(?:通过)?{_JOINING}(?:人员|党员|的)?(?:{COUNT}[人名])?[:：]\s*(?P<people>{_PEOPLE})")
+_LABEL = re.compile(rf"(?:其中|另有?)?(?:通过)?{_JOINING}(?:人员|党员|的)?(?:{COUNT}[人名])?[:：]")
+_LIST = re.compile(rf"{_LABEL.pattern}\s*(?P<people>{_PEOPLE})")
 _BRACKETS = re.compile(rf"(?P<people>{_NAME})(?:同志)?[（(](?:{_WHY}[，,]?)?{_HOW}[）)]")
 _ROLE = re.compile(r"(?:主持|记录)人?[:：]\s*\w+")
 _CLAUSE_END = re.compile(r"[，,]|\s(?=\w{2,6}[:：])")
@@ -33,6 +34,12 @@ _BY_CALL = re.compile(
 def is_held_by_call(place: str, sentences: Sequence[str]) -> bool:
     """Return whether the stored place, or the place or form in these sentences, is a way of calling."""
     return bool(AFAR.search(place) or marks.with_word(sentences, _BY_CALL))
+
+
+def lists_only_callers(sentence: str) -> bool:
+    """Return whether the sentence lists those who joined by a call, and nobody in the room: 线上参加：陈明."""
+    label = _LABEL.search(sentence)
+    return label is not None and not marks.CAME_LIST.search(sentence[: label.start()])
 
 
 def calls_in(sentences: Sequence[str], names: Sequence[str]) -> dict[str, bool]:
