@@ -50,6 +50,13 @@ def test_numbers_need_the_qualified_ones_and_the_kind(visitor, in_db):
     assert "请勾上“民主评议党员”" in enter(visitor, in_db, "members_meeting", status=422, qualified="9")
 
 
+@pytest.mark.parametrize(("qualified", "warns"), [("8", False), ("80", True)])
+def test_more_grades_than_expected_people_are_pointed_out(visitor, in_db, qualified, warns):
+    feng = visitor("feng")
+    record = enter(lambda _: feng, in_db, excellent="2", qualified=qualified).location
+    assert ("多于应到的 10 人" in feng.open(record)) is warns
+
+
 @pytest.mark.both_engines
 def test_named_grades_count_or_else_the_last_numbers_of_the_branch_or_of_each_group(context):
     def counted():
