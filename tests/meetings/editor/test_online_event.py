@@ -14,6 +14,6 @@ def test_head_count_puts_nobody_in_the_room_if_the_event_had_none(visitor, in_db
     day = Day(visitor, in_db)
     in_db(lambda: edit(loaded(day.id), place_words=place))
     day.begin(TEXT)
-    day.confirm()
     assert ("其余 7 人线上" in Clerk(day.clerk, PAGE).page) is is_call
+    day.confirm()
     assert day.marks(SECRETARY) == [(None if is_call else "出席", None)]
