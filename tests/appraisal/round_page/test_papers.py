@@ -5,6 +5,7 @@ import pytest
 from tests.appraisal.office_figures.helpers import PARTS, begin, paste
 from tests.appraisal.short import hand_in
 from tests.support.office_suite import converted, sheets_of
+from xiqiao.appraisal.round_page.papers import _fitted_table
 
 
 @pytest.mark.long
@@ -20,3 +21,16 @@ def test_feedback_sheet_with_fifteen_reasons_fits_on_one_page(lin, in_db):
     assert [("评委打分135÷150×70" in sheet, "党建工作办公室" in sheet) for sheet in sheets_of(pdf)] == [
         (True, True)
     ] * 3
+
+
+@pytest.mark.parametrize(
+    ("row", "widths"),
+    [
+        (("总分", "", "86.50", "", ""), (14, 19, 14)),
+        (("总分", "", "100.00", "", ""), (14, 21, 14)),
+        (("1 台账", "17.5", "4.17", "13.33", ""), (16, 16, 19)),
+        (("总分", "", "评委不足，没有得分", "", ""), (14, 22, 14)),
+    ],
+)
+def test_columns_of_figures_grow_with_their_longest_figure(row, widths):
+    assert _fitted_table([row], height=490).widths[1:4] == widths
