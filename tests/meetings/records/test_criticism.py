@@ -239,7 +239,7 @@ def test_waiting_words_that_are_deleted_instead_of_answered_stay_closed_in_the_v
         begin_critical("feng")
         press("feng1没有")
         confirm(made_ready(loaded(1)))
-        unlock(loaded(1), "东二要改原文")
+        unlock(loaded(1), "删去酒后打人的话")
         write("deng", "学习了党章。", key=2)
         press("deng2没有")
         assert not outcome()[1]
