@@ -11,6 +11,8 @@ from xiqiao.core.db import db
 from xiqiao.matters.holders import units_to_hand_to
 from xiqiao.matters.hooks import MattersOnUnits, MatterTargets
 from xiqiao.matters.models import MatterState
+from xiqiao.matters.projects.rules import sheet_now
+from xiqiao.matters.search_index import matter_differences
 from xiqiao.organisation.actions import move_unit
 from xiqiao.organisation.mergers import end_unit
 from xiqiao.organisation.queries import town
@@ -27,7 +29,8 @@ def test_unit_merger_moves_only_open_matters_to_the_successor():
     project, paused = planned(to="西二").id, dropped(planned(to="西二", at="西二"))
     end_unit(old, new, on=today(), basis=BASIS, by=account("lin"))
     db.session.commit()
-    assert load(project).responsible == new
+    assert (load(project).responsible, sheet_now(load(project)).unit) == (new, "西一")
+    assert not list(matter_differences())
     assert (load(own).unit, load(own).holder) == (new, unit("樵西村"))
     assert (load(held).unit, load(held).holder) == (new, new)
     assert (load(closed.id).state, load(closed.id).unit) == (MatterState.DONE, old)
