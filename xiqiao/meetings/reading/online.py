@@ -8,14 +8,19 @@ from xiqiao.meetings.reading import marks
 from xiqiao.meetings.reading.text import COUNT
 from xiqiao.meetings.reading.unread import AFAR
 
-_JOINING = rf"(?:{AFAR.pattern})\w{{0,4}}?(?:参[会加]|[列出]席|接入|连线|发言|投票|表决|听会|旁听)"
+#: The words between a way of calling and its verb. Others may deny it: 电话告知不能参加.
+_MEANS = rf"(?:{AFAR.pattern}|会议室?|软件|系统|平台|的?[方形]式|群聊?|通话|连接|同[步时]|全程|实时|(?i:app)){{0,4}}?"
+_VERB = "(?:参[会加]|[列出]席|接入|连线|发言|投票|表决|听会|旁听)"
+_JOINING = rf"(?:{AFAR.pattern}){_MEANS}{_VERB}"
 #: The end of a clause about this meeting: 视频参加了本次会议, but not 视频参加镇里的培训.
 _ENDING = "了?(?:本次|此次)?(?:会议|大会|学习|讨论|活动|党课|主题党日|组织生活会?|[和并]?(?:表决|发言|投票))?"
 #: Each name of the roll is replaced by one character of the private use area.
 _NAME = "[\ue000-\uf8ff]"
 _PEOPLE = rf"(?:其中|另有?|外出|流动|预备|党员)*(?:{_NAME}(?:同志)?[、和及与\s]*)+(?:等?{COUNT}[人名位](?:党员|同志)?)?"
-_WHY = r"(?:因|在外|外出)\w{0,6}?"
-_HOW = rf"[均都]?(?P<denied>[未没]有?能?|不能|无法)?(?:通过|以|[采使]?用)?{_JOINING}{_ENDING}"
+#: A reason. At its end, 不便 may deny the call (在外不便视频参加), unless it is the reason itself.
+_WHY = r"(?:因|在外|外出)\w{0,6}?(?:(?<!不便)(?<!不方便)|(?<=(?:行动|腿脚|出行|交通)不便))"
+_DENIAL = "[未没]有?能?|不[能会愿]?|(?:无|没办?)法|难以|拒绝"
+_HOW = rf"[均都]?(?P<denied>{_DENIAL})?(?:通过|以|[采使]?用)?{_JOINING}{_ENDING}"
 _CLAUSE = re.compile(rf"(?P<people>{_PEOPLE})(?:{_WHY})?{_HOW}")
 _SEQUEL = re.compile(_HOW)
 _SUBJECT = re.compile(rf"(?P<people>{_PEOPLE})(?:{_WHY})?")
@@ -27,7 +32,7 @@ _CLAUSE_END = re.compile(r"[，,]|\s(?=\w{2,6}[:：])")
 _ABSENCE = re.compile("缺[席勤]|假|未到")
 _BY_CALL = re.compile(
     rf"(?:地点|[形方]式)[:：].{{0,12}}(?:{AFAR.pattern})|(?:{AFAR.pattern})\w{{0,4}}(?:召开|举行)|"
-    rf"(?:其[余他]|全[体部员])\w{{0,8}}{_JOINING}"
+    rf"(?:其[余他]|全[体部员])\w{{0,8}}(?:{AFAR.pattern})\w{{0,4}}{_VERB}"
 )
 
 
@@ -67,10 +72,13 @@ def _calls(sentence: str, names: Sequence[str]) -> Iterator[tuple[str, bool]]:
 def _subjects(text: str) -> Iterator[tuple[str, bool]]:
     """Yield the words that name the people of each call, and whether they joined."""
     for entry in _BRACKETS.finditer(text):
-        if not _ABSENCE.search(_CLAUSE_END.split(text[: entry.start()])[-1] + entry[0]):
+        lead = text[: entry.start()]
+        if not (_ABSENCE.search(_CLAUSE_END.split(lead)[-1] + entry[0]) or marks.is_of_other_occasion(lead)):
             yield entry["people"], not entry["denied"]
     clauses = [clause.strip() for clause in _CLAUSE_END.split(text)]
-    for before, clause in pairwise(["", *clauses]):
+    for index, (before, clause) in enumerate(pairwise(["", *clauses])):
+        if not AFAR.search(clause) or marks.is_of_other_occasion("，".join(clauses[: index + 1])):
+            continue
         if listed := _LIST.fullmatch(clause):
             yield listed["people"], True
         elif (call := _CLAUSE.fullmatch(clause)) and not _ABSENCE.search(clause):
