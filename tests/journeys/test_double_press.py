@@ -61,7 +61,7 @@ def saved_marks(gu, house):
 @only_finger
 def test_name_that_moves_under_a_double_tap_is_not_saved_as_absent(at, house):
     feng = at(places.questions)
-    for selector in ("[data-count='2']", label("何炳坤"), ".why label:has-text('因病')"):
+    for selector in (label("何炳坤"), ".why label:has-text('因病')"):
         feng.once(selector)
     feng.press(feng.aim(label("李丽华")))
     feng.put_under(label("潘秀珍"))

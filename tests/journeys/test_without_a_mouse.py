@@ -57,7 +57,7 @@ def test_menu_closes_on_escape_or_on_a_click_outside_it(walker, house):
     expect(menu).to_have_count(0)
 
 
-def test_focus_moves_to_an_opened_vote_form_and_then_to_the_saved_votes(walker, house):
+def test_focus_moves_to_an_opened_vote_form_and_then_to_the_next_step(walker, house):
     with house.app.app_context():
         record = ready("东一").id
         db.session.commit()
@@ -68,10 +68,10 @@ def test_focus_moves_to_an_opened_vote_form_and_then_to_the_saved_votes(walker, 
     feng.page.get_by_role("link", name="党员大会决议", exact=True).press("Enter")
     expect(feng.page.get_by_role("heading", name="党员大会决议")).to_be_focused()
     feng.fill("表决事项", "修缮党群服务站")
-    feng.field("举手").check()
+    feng.field("举手").press("Space")
     feng.fill("赞成", "8")
     feng.page.get_by_role("button", name="保存表决").press("Enter")
-    expect(feng.page.locator("#votes").get_by_role("heading", name="表决", exact=True)).to_be_focused()
+    expect(feng.page.locator("#next-step")).to_be_focused()
 
 
 def test_bulk_actions_can_be_reached_by_keyboard_from_a_selected_row(walker):
@@ -137,6 +137,7 @@ def test_tab_enters_an_unscored_item_at_its_first_mark_also_after_clearing_it(gu
 
     assert_unscored()
     tap(gu, "无障碍与适老", "B")
+    item.locator("details").evaluate("fold => fold.open = true")  # a deduction may have opened 更多 already
     clear.click()
     assert_unscored()
 

@@ -152,10 +152,10 @@ def test_each_regulation_that_a_rule_cites_names_its_edition(context):
             assert not re.findall(r"《[^》]*(?:法|条例|细则|章程|规定|（试行）)》(?!（\d{4}年)", text), definition.key
 
 
-def test_rules_page_begins_with_the_dozen_and_a_search_finds_the_others(visitor):
+def test_rules_page_begins_with_the_common_rules_and_a_search_finds_the_others(visitor):
     lin = visitor("lin")
     first, _, others = lin.open("/rules").html.partition("<h2>全部规则")
     assert [key for key in COMMON_RULES if f'"/rules/{key}"' in first] == list(COMMON_RULES)
-    assert (first.count('href="/rules/'), "/rules/voting.election" in others) == (12, True)
+    assert (first.count('href="/rules/'), "/rules/voting.election" in others) == (11, True)
     found = lin.open("/rules?words=支部选举")
     assert ("常改的规则" in found, "/rules/voting.election" in found.html) == (False, True)
