@@ -39,7 +39,7 @@ def begin_record(town, month):
 def finalise(office):
     """Finalise the open record, and return the text of its Word file."""
     office.choose(SECRETARY, CLERK, near="参加人员")
-    office.click("保存", near="勾选参加人员")
+    office.click("保存", near="参加人员")
     office.click("都没有", "登记纸质签字", "登记签字并定稿", "下载 Word")
     return word_text(office.download)
 
