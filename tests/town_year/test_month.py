@@ -84,7 +84,7 @@ def test_plain_month_with_one_leave_takes_at_most_15_presses(town):
         clerk = at_party_day(town)
         summary = record(clerk)
     assert before + town.clicks <= 15
-    assert f"缺席 {ON_LEAVE}（出差） 其余 7 人到会" in summary
+    assert f"缺席：{ON_LEAVE}（出差） 其余 7 人到会" in summary
     assert f"应到 {len(FIRST_NAMES)} 人，实到 7 人" in clerk.text
 
 
