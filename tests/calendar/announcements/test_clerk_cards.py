@@ -269,7 +269,9 @@ def test_clerk_corrects_and_withdraws_her_entry_and_list_log_and_record_follow(s
     assert "请假 1 黄国权" in scene.notice().words
     assert "请假（冯月好用个人卡代回复）" in feng.open(f"/calendar/events/{scene.event.id}/replies")
     valid, _ = latest_replies([loaded(scene.event.id)])
-    assert whereabouts(arrived_ids=(), seats={}, replies=valid.values(), away_ids=()) == {key: (Status.ON_LEAVE, "请假")}
+    assert whereabouts(arrived_ids=(), seats={}, replies=valid.values(), away_ids=()) == {
+        key: (Status.ON_LEAVE, "请假")
+    }
     scene.press("undo", 303)
     assert replies(scene.event) == {}
     assert [line.partition("：")[2] for line in logged("event.repl")][-3:] == [

@@ -5,7 +5,6 @@ import pytest
 from tests.calendar.helpers import loaded, published
 from tests.meetings.helpers import committed
 from tests.support.actions import start_record, usual, void
-from tests.support.cast import unit
 from tests.support.days import ago
 from xiqiao.calendar.events.actions import drop_events
 from xiqiao.calendar.events.dependants import PLAN_TABLES, PLANNER_TABLES
@@ -14,7 +13,6 @@ from xiqiao.calendar.planning.buttons import deletion_fingerprint
 from xiqiao.core.db import db
 from xiqiao.core.storage.foreign_keys import keys_to
 from xiqiao.meetings.records.creation import outline_of
-from xiqiao.members.models import Visit
 
 
 def add_record(event):
@@ -25,20 +23,14 @@ def add_void_record(event):
     void(add_record(event), "记错了")
 
 
-def add_visit(event):
-    db.session.add(
-        Visit(unit=unit("樵东村"), event_id=event.id, purpose="直联", planned_for=ago(1), planned_by_name="林")
-    )
-
-
 def make_draft(event):
     """Withdraw the publication unchecked, as stored data may have it."""
     event.state = EventState.DRAFT
     event.published_at = None
 
 
-@pytest.mark.parametrize("add", [add_record, add_void_record, add_visit])
-def test_an_event_with_a_record_or_a_visit_is_not_offered_for_deletion(visitor, in_db, add):
+@pytest.mark.parametrize("add", [add_record, add_void_record])
+def test_an_event_with_a_record_is_not_offered_for_deletion(visitor, in_db, add):
     with in_db:
         key, unused_key = published(day=ago(1)).id, published(day=ago(2)).id
         add(loaded(key))
@@ -50,14 +42,14 @@ def test_an_event_with_a_record_or_a_visit_is_not_offered_for_deletion(visitor, 
         make_draft(loaded(key))
     assert ["删除草稿" in feng.open(page) for page in (path, unused_path)] == [False, True]
     seen = in_db(lambda: deletion_fingerprint(loaded(key)))
-    assert "已经有会议记录或走访记录" in feng.post(f"{path}/removal", status=409, seen=seen)
+    assert "已经有会议记录" in feng.post(f"{path}/removal", status=409, seen=seen)
 
 
-def test_drop_events_does_not_delete_events_that_have_a_visit(context):
-    keys = [published().id for _ in range(3)]
+def test_drop_events_does_not_delete_events_that_have_a_record(context):
+    keys = [published(day=ago(days)).id for days in (1, 2, 3)]
+    for key in keys[1:]:
+        add_record(loaded(key))
     events = [loaded(key) for key in keys]
-    for event in events[1:]:
-        add_visit(event)
     make_draft(events[2])
     usual(drop_events)(events, "排错了")
     db.session.commit()

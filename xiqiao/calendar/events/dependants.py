@@ -25,12 +25,12 @@ def is_in_use() -> ColumnElement[bool]:
 
 
 def responded_ids(event_ids: Collection[int]) -> set[int]:
-    """Return the ids of those events that have a reply, a record (even a void one), a visit or the like."""
+    """Return the ids of those events that have a reply, a record (even a void one) or the like."""
     return _ids_in([column for column in work_columns() if column.table.name not in PLANNER_TABLES], event_ids)
 
 
 def is_deletable(event: Event) -> bool:
-    """Return whether the database lets the event be deleted. It keeps one that has a record or a visit."""
+    """Return whether the database lets the event be deleted. It keeps one that has a record."""
     return not _ids_in([key.parent for key in keys_to(Event.__table__) if not key.ondelete], [event.id])
 
 
