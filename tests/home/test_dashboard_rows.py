@@ -46,7 +46,7 @@ def test_items_without_a_deadline_are_folded_only_in_a_long_list(items, in_view,
 def test_event_row_leads_to_the_event_its_group_or_the_outreach_page(event):
     cases = {
         f"/calendar/events/{event.id}": {},
-        "/outreach": {"circle": Circle.OUTREACH},
+        f"/outreach?theme={event.id}": {"circle": Circle.OUTREACH},
         "circle=all": {"count": 3, "event": None},
         "circle=outreach": {"count": 3, "event": None, "circle": Circle.OUTREACH, "own_event": event},
     }

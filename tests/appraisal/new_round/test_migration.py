@@ -40,7 +40,7 @@ def test_upgraded_round_recomputes_as_before_and_its_table_asks_once(lin, in_db)
 
 @pytest.mark.long
 @pytest.mark.both_engines
-def test_table_of_1_24_keeps_its_rules_and_a_station_its_objection(lin, visitor, notice_up, in_db):
+def test_table_of_1_24_keeps_its_rules_and_a_station_its_objection(notice_up, lin, visitor, in_db):
     again = "/rounds/short/rubrics/1"
     object_(visitor("feng"), 3)
     with in_db:
