@@ -16,7 +16,12 @@ from xiqiao.rulebook.views import RuleForm
 
 pytestmark = pytest.mark.parametrize("engine", ["sqlite"], indirect=True)
 #: Templates with hand-written controls, which are not WTForms fields.
-WRITTEN_BY_HAND = {"appraisal/_control.html", "appraisal/paper_sheets/paper_entry.html", "errors/_sign_in.html"}
+WRITTEN_BY_HAND = {
+    "appraisal/_control.html",
+    "appraisal/_mark_tools.html",
+    "appraisal/paper_sheets/paper_entry.html",
+    "errors/_sign_in.html",
+}
 PHONE = re.compile(r"^(?!.*或).*(电话|手机号?)$")
 
 
