@@ -37,8 +37,8 @@ def test_numbers_reach_the_record_the_year_and_the_book_and_follow_a_correction(
     year = feng.open(f"/meetings/books/4?year={YEAR}")
     assert ("民主评议党员11名，其中优秀2名、合格9名" in year, "没有登记等次" in year) == (True, False)
     in_db(lambda: reopen(loaded(1), "抄错了"))
-    feng.fill_in(f"{record}/entry", basic="1")
-    assert "优秀 2 人，合格 9 人，基本合格 1 人" in feng.open(f"{record}/versions").words
+    feng.fill_in(f"{record}/entry", qualified="8", basic="1")
+    assert "优秀 2 人，合格 8 人，基本合格 1 人" in feng.open(f"{record}/versions").words
     in_db(lambda: reopen(loaded(1), "抄的是去年的"))
     feng.fill_in(f"{record}/entry", excellent="", qualified="", basic="", unqualified="")
     assert "民主评议没有登记等次" in feng.open(f"/meetings/books/4?year={YEAR}")
@@ -50,11 +50,18 @@ def test_numbers_need_the_qualified_ones_and_the_kind(visitor, in_db):
     assert "请勾上“民主评议党员”" in enter(visitor, in_db, "members_meeting", status=422, qualified="9")
 
 
-@pytest.mark.parametrize(("qualified", "warns"), [("8", False), ("80", True)])
+@pytest.mark.parametrize(("qualified", "warns"), [("8", False), ("9", True)])
 def test_more_grades_than_expected_people_are_pointed_out(visitor, in_db, qualified, warns):
     feng = visitor("feng")
     record = enter(lambda _: feng, in_db, excellent="2", qualified=qualified).location
     assert ("多于应到的 10 人" in feng.open(record)) is warns
+
+
+def test_more_grades_than_people_are_refused_also_in_a_correction(visitor, in_db):
+    assert "各等次合计 80 人" in enter(visitor, in_db, status=422, qualified="80")
+    record = enter(visitor, in_db, qualified="8").location
+    in_db(lambda: reopen(loaded(1), "抄错了"))
+    assert "各等次合计 80 人" in visitor("feng").fill_in(f"{record}/entry", status=422, qualified="80")
 
 
 @pytest.mark.both_engines
