@@ -12,9 +12,15 @@ from xiqiao.core.db import db
 AGAIN = "/rounds/short/rubrics/1"
 BONUS = [9, "加分项", "表彰", "每获一次表彰加2分", 10]
 ANSWERS = {
-    "threshold_5": "90", "threshold_4": "80", "has_no_quota": "y", "bonus_cap": "3", "malus_cap": "0",
-    "total_cap": "不限", "averaging": "plain", "smallest_panel": "3",
-}  # fmt: skip
+    "threshold_5": "90",
+    "threshold_4": "80",
+    "has_no_quota": "y",
+    "bonus_cap": "3",
+    "malus_cap": "0",
+    "total_cap": "不限",
+    "averaging": "plain",
+    "smallest_panel": "3",
+}
 
 
 def upload(lin, *points, extra=(), name="考评表"):

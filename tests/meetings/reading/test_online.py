@@ -1,4 +1,4 @@
-"""Who joined by a call, and whether a whole meeting was one."""
+"""Reading of the members who joined online, and of meetings that were held online."""
 
 from tests.support.helpers import cases
 from xiqiao.meetings.reading.online import calls_in, is_held_by_call
