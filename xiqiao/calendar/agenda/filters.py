@@ -5,18 +5,20 @@ from datetime import date
 from functools import cached_property
 from typing import Any
 
-from flask import abort
+from flask import abort, url_for
 from flask_login import current_user
 from wtforms import SelectField, StringField
 from wtforms.validators import Optional
 
 from xiqiao.calendar.agenda.criteria import AgendaCriteria, Scope
+from xiqiao.calendar.agenda.lines import AgendaLine, Circle
 from xiqiao.calendar.events.fields import options_of
 from xiqiao.calendar.themes.queries import themes
 from xiqiao.calendar.viewers import Viewer
 from xiqiao.core.authority import holds_any
 from xiqiao.core.fields import DayField, choices, of_enum
 from xiqiao.core.filters import QueryForm, id_argument, page_number
+from xiqiao.core.http.features import is_on
 from xiqiao.core.roles import OFFICE
 from xiqiao.rulebook.definitions import YEARS
 
@@ -47,6 +49,20 @@ class CalendarQuery(QueryForm):
             "circle": self.circle.data or None,
             **changes,
         }
+
+    def line_url(self, line: AgendaLine) -> str:
+        """Return the URL of a line's event, or of the list of its events. Only its teams can open a 直联 event."""
+        day = line.day
+        if line.circle is Circle.OUTREACH and not line.own_event:
+            if is_on("outreach"):
+                return url_for("outreach.index", theme=None if line.series_id else line.event_id)
+            return url_for("calendar.index", day=day)
+        if line.count == 1:
+            return url_for("event.show", event_id=line.event_id)
+        arguments = self.link_arguments(
+            series=line.series_id, theme=line.theme.id, like=line.title_event_id, circle=line.circle.value
+        )
+        return url_for("calendar.gathered", year=day.year, month=day.month, day=day.day, **arguments)
 
     def criteria(self, viewer: Viewer, since: date, until: date) -> AgendaCriteria:
         """Return the criteria for the lines between two days that the page shows."""

@@ -1,7 +1,7 @@
 """Layout of 年度计划 on one sheet of paper: a row for each series or title, with a cell for each month."""
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from xiqiao.calendar.agenda.lines import AgendaLine
@@ -42,6 +42,14 @@ class PlanRow:
     cells: Sequence[PlanCell]
     is_own: bool
     is_provisional: bool
+
+    def cells_by_months(self) -> Iterator[tuple[str, PlanCell]]:
+        """Yield each cell with the numbers of its months: 3, or 3–5."""
+        first = 1
+        for cell in self.cells:
+            last = first + cell.months - 1
+            yield f"{first}–{last}" if last > first else str(first), cell
+            first = last + 1
 
 
 @dataclass
