@@ -4,7 +4,7 @@ import re
 from functools import cache
 from pathlib import Path
 
-VERSION = "1.24.0"
+VERSION = "1.25.0"
 #: `git archive` replaces this text by the commit (.gitattributes).
 ARCHIVED_COMMIT = "$Format:%H$"
 COMMIT = re.compile(r"[0-9a-f]{40,64}")
@@ -13,7 +13,7 @@ SHOWN_DIGITS = 8
 
 @cache
 def version_text() -> str:
-    """Return the version, with the commit if that is known: 1.24.0 (3f71c0f8)."""
+    """Return the version, with the commit if that is known: 1.25.0 (3f71c0f8)."""
     commit = ARCHIVED_COMMIT if COMMIT.fullmatch(ARCHIVED_COMMIT) else commit_of(Path(__file__).parents[2])
     return f"{VERSION} ({commit[:SHOWN_DIGITS]})" if commit else VERSION
 
