@@ -12,6 +12,7 @@ from xiqiao.core.display.formatting import (
     moment,
     numeral,
     one_or_many,
+    percentage,
     shortened,
 )
 from xiqiao.core.display.qr_codes import is_loopback, qr
@@ -61,3 +62,8 @@ def test_is_loopback_recognises_only_local_urls():
     own_urls = "http://127.0.0.1:5000/", "http://localhost/c/1", "http://[::1]:5000"
     other_urls = "http://10.0.0.8:5000", "https://dangjian.example", "http://192.168.1.2"
     assert tuple(filter(is_loopback, own_urls + other_urls)) == own_urls
+
+
+def test_a_percentage_rounds_a_half_up():
+    shares = [(13, 16), (15, 16), (1, 3), (0, 5), (5, 5)]
+    assert [str(percentage(*share)) for share in shares] == ["81.3", "93.8", "33.3", "0.0", "100.0"]
