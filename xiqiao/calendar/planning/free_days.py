@@ -201,7 +201,7 @@ def _events_with_invitees(viewer: Viewer, paths: tuple[str, ...]) -> Rows:
 
 
 def _clashes_of_bookings(search: DaySearch, viewer: Viewer, since: date, until: date) -> Iterator[Clash]:
-    """Yield events that take the place or the lecturer at these hours. One of several days takes its days whole."""
+    """Yield events that book the place or the lecturer at these hours. A multi-day event blocks whole days."""
     starts, ends = search.minutes
     in_time = (Event.day <= until, Event.last_day >= since, Event.id.is_distinct_from(search.except_id))
     uses = events_with(*in_time, place_id=search.place_id, lecturer_id=search.lecturer_id, series_id=search.series_id)

@@ -98,9 +98,9 @@ def ticked_marks(meeting: Meeting, form: SheetForm) -> list[AttendanceMark]:
 
 
 def _online_marks(meeting: Meeting) -> Iterator[AttendanceMark]:
-    """Yield 线上 for each new tick, and take it back for each removed one.
+    """Yield a mark for each person whose checkbox 线上 has changed.
 
-    `replied_online` names those who came ticked for their reply. Without the tick, 其余到会 includes them.
+    `replied_online` lists the boxes that a reply preselected. If one is cleared, 其余到会 marks that person as present.
     """
     online_ids = ticked_ids("online")
     overruled_ids = ticked_ids("replied_online") if request.form.get("act", "").startswith("absent") else ()

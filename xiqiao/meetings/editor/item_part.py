@@ -1,4 +1,4 @@
-"""Decisions about the form of one agenda item on the page of the minutes."""
+"""View model for the form of one agenda item on the page of the minutes."""
 
 from dataclasses import dataclass
 from functools import cached_property

@@ -1,4 +1,4 @@
-"""Members who joined a meeting by a call, according to its minutes. They only tick boxes beside the quoted words."""
+"""Find the members who joined a meeting online, according to its minutes. The result only preselects checkboxes."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -8,7 +8,7 @@ from xiqiao.meetings.reading import marks
 from xiqiao.meetings.reading.text import COUNT
 from xiqiao.meetings.reading.unread import AFAR
 
-#: The words between a way of calling and its verb. Others may deny it: 电话告知不能参加.
+#: Words allowed between a medium, such as 电话, and its verb. Any other may be a denial: 电话告知不能参加.
 _MEANS = rf"(?:{AFAR.pattern}|会议室?|软件|系统|平台|的?[方形]式|群聊?|通话|连接|同[步时]|全程|实时|(?i:app)){{0,4}}?"
 _VERB = "(?:参[会加]|[列出]席|接入|连线|发言|投票|表决|听会|旁听)"
 _JOINING = rf"(?:{AFAR.pattern}){_MEANS}{_VERB}"
@@ -17,7 +17,7 @@ _ENDING = "了?(?:本次|此次)?(?:会议|大会|学习|讨论|活动|党课|�
 #: Each name of the roll is replaced by one character of the private use area.
 _NAME = "[\ue000-\uf8ff]"
 _PEOPLE = rf"(?:其中|另有?|外出|流动|预备|党员)*(?:{_NAME}(?:同志)?[、和及与\s]*)+(?:等?{COUNT}[人名位](?:党员|同志)?)?"
-#: A reason. At its end, 不便 may deny the call (在外不便视频参加), unless it is the reason itself.
+#: A reason for joining online. A final 不便 may be a denial (在外不便视频参加), except in phrases such as 行动不便.
 _WHY = r"(?:因|在外|外出)\w{0,6}?(?:(?<!不便)(?<!不方便)|(?<=(?:行动|腿脚|出行|交通)不便))"
 _DENIAL = "[未没]有?能?|不[能会愿]?|(?:无|没办?)法|难以|拒绝"
 _HOW = rf"[均都]?(?P<denied>{_DENIAL})?(?:通过|以|[采使]?用)?{_JOINING}{_ENDING}"
