@@ -19,6 +19,7 @@ from xiqiao.core.roles import Role
 from xiqiao.home.handovers.actions import carry_out_due
 from xiqiao.home.handovers.hooks import next_handover_url, withdraw_with_posts
 from xiqiao.members.models import PostKind
+from xiqiao.members.posts.actions import take_post, withdraw_post
 from xiqiao.members.posts.holders import posts_held
 from xiqiao.resources.models import Place
 
@@ -65,6 +66,18 @@ def test_withdrawing_an_election_also_withdraws_its_pending_handover(visitor, in
     assert "送出交接" in lin.open(elect(lin, "罗耀祥", MONDAY))
     monday_comes()
     assert in_db(lambda: (roles_of("wen"), roles_of("hebo"))) == ({"书记（樵东村）"}, set())
+
+
+@pytest.mark.parametrize(
+    ("kind", "is_withdrawn"), [(PostKind.ORGANISATION_OFFICER, True), (PostKind.PUBLICITY_OFFICER, False)]
+)
+def test_pending_handover_of_a_clerk_is_withdrawn_with_the_post_of_the_organisation_officer(
+    context, kind, is_withdrawn
+):
+    post = take_post(member("何炳坤"), unit("东一"), kind, since=today(), basis="批复", by=None)
+    sent = sent_for("feng", "hebo")
+    assert withdraw_post(post, by=account("lin")) == ""
+    assert (sent.withdrawn_at is not None) is is_withdrawn
 
 
 def test_withdrawing_an_election_redirects_to_its_completed_handover(visitor, in_db):
