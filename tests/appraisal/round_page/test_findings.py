@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import replace
+from decimal import Decimal
 
 import pytest
 
@@ -23,8 +24,9 @@ from xiqiao.appraisal.models import PastStar, Round
 from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.queries import valid_set
 from xiqiao.appraisal.results.review import decide_as_computed
-from xiqiao.appraisal.round_page.findings import findings_of
+from xiqiao.appraisal.round_page.findings import IndicatorLoss, _heading_rates, findings_of
 from xiqiao.appraisal.rounds.stages import Stage
+from xiqiao.appraisal.rubrics.models import Indicator
 from xiqiao.appraisal.shared_marks.actions import collect_mark
 from xiqiao.appraisal.sheets.inapplicable import declare_inapplicable
 from xiqiao.core.clock import now, today
@@ -51,6 +53,12 @@ def rated_with_losses(**more):
     signed(round_)
     moved_to(round_, Stage.NOTICE)
     conclude(round_)
+
+
+def test_rate_of_a_heading_rounds_a_half_up():
+    line = Indicator(heading="阵地建设", weight=Decimal(20), most=Decimal(20))
+    loss = IndicatorLoss(line, [Decimal("1.5")], reason="", name="站点标识")
+    assert _heading_rates([loss]) == {"阵地建设": 93}
 
 
 class TestTheRound:
