@@ -22,7 +22,7 @@ class LineTable(NamedTuple):
     def subtotal(self, part: ScorePart) -> tuple[int, Decimal] | None:
         """Return the number and the points of the part's lines in this table; None if there is nothing to add up."""
         lines = [] if part.has_own_weights else self.lines_of(part)
-        return (len(lines), sum((line.mean or 0 for line in lines), Decimal(0))) if lines else None
+        return (len(lines), sum((line.mean or Decimal(0) for line in lines), Decimal(0))) if lines else None
 
 
 def line_tables(lines: Sequence[IndicatorLine], *, open_at: str, has_score: bool) -> tuple[LineTable, LineTable]:
