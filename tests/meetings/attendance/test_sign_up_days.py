@@ -111,3 +111,10 @@ def test_joint_page_proposes_the_seats_and_does_not_warn_about_a_silent_text(vis
     assert ("没有照原文勾选" in clerk.page, "谭伟明" in ticked) == (False, not head)
     clerk.press(SIGN, chair_name="谭伟明", recorder_name="苏凤仪")
     assert in_db(lambda: [absences(1), absences(2)]) == [{"谭秀英": "没有报名", "谭少芬": "候补"}, {}]
+
+
+def test_summary_does_not_store_the_chair_and_recorder_whom_it_names_as_absent(visitor, in_db, event_id):
+    feng = begun(visitor, event_id).press("缺席 5 人", "attendance")
+    assert "温家兴（没有报名）" not in feng.page
+    feng.press("都对")
+    assert in_db(lambda: (loaded(1).chair_name, absences())) == ("温家兴", UNSEATED)
