@@ -281,3 +281,11 @@ def test_stored_yes_stands_against_a_neighbour_until_its_giver_withdraws_it(cont
     assert outcome() == ("有无无有", True)
     press("feng1没有")
     assert outcome() == ("无无问问", False)
+
+
+def test_village_is_not_asked_to_paste_a_text_that_is_only_closed(visitor, in_db):
+    with in_db:
+        begin_critical("feng")
+    page = Clerk(visitor("liang"), "/meetings/3/minutes").page
+    assert "原文已经有了" in page
+    assert "粘贴整篇记录" not in page
