@@ -2,7 +2,18 @@
 
 import pytest
 
-from tests.matters.telling import accepted, done, dropped, load, planned, rated, refusal, reported, taken_up_again
+from tests.matters.telling import (
+    accepted,
+    done,
+    dropped,
+    load,
+    planned,
+    rated,
+    refusal,
+    reported,
+    snapshot_today,
+    taken_up_again,
+)
 from tests.organisation.helpers import BASIS, branch
 from tests.support.cast import account, unit
 from tests.support.days import ago
@@ -11,6 +22,7 @@ from xiqiao.core.db import db
 from xiqiao.matters.holders import units_to_hand_to
 from xiqiao.matters.hooks import MattersOnUnits, MatterTargets
 from xiqiao.matters.models import MatterState
+from xiqiao.matters.projects.papers import project_cells
 from xiqiao.matters.projects.rules import sheet_now
 from xiqiao.matters.search_index import matter_differences
 from xiqiao.organisation.actions import move_unit
@@ -36,6 +48,15 @@ def test_unit_merger_moves_only_open_matters_to_the_successor():
     assert (load(closed.id).state, load(closed.id).unit) == (MatterState.DONE, old)
     taken_up_again(paused)
     assert paused.unit == paused.holder == paused.responsible == new
+
+
+def test_project_keeps_its_source_after_a_merger():
+    old = branch("西二")
+    project = planned(to="西二", at="西二").id
+    end_unit(old, unit("西一"), on=today(), basis=BASIS, by=account("lin"))
+    db.session.commit()
+    cells = project_cells(snapshot_today(load(project)))
+    assert (cells["来源"][:2], cells["责任单位"]) == ("西二", "西一")
 
 
 def test_town_undoes_a_direct_report_if_its_village_merges_with_the_handling_unit():
