@@ -6,6 +6,7 @@ from tests.matters.telling import (
     accepted,
     done,
     dropped,
+    edit,
     load,
     planned,
     rated,
@@ -22,6 +23,7 @@ from xiqiao.core.db import db
 from xiqiao.matters.holders import units_to_hand_to
 from xiqiao.matters.hooks import MattersOnUnits, MatterTargets
 from xiqiao.matters.models import MatterState
+from xiqiao.matters.projects.actions import take_up_again
 from xiqiao.matters.projects.papers import project_cells
 from xiqiao.matters.projects.rules import sheet_now
 from xiqiao.matters.search_index import matter_differences
@@ -50,13 +52,16 @@ def test_unit_merger_moves_only_open_matters_to_the_successor():
     assert paused.unit == paused.holder == paused.responsible == new
 
 
-def test_project_keeps_its_source_after_a_merger():
+def test_open_and_reopened_projects_keep_their_source_and_name_the_successor():
     old = branch("西二")
-    project = planned(to="西二", at="西二").id
+    running, paused = planned(to="西二", at="西二"), dropped(planned(to="西二", at="西二"))
     end_unit(old, unit("西一"), on=today(), basis=BASIS, by=account("lin"))
     db.session.commit()
-    cells = project_cells(snapshot_today(load(project)))
-    assert (cells["来源"][:2], cells["责任单位"]) == ("西二", "西一")
+    take_up_again(paused, "接着办", edit(paused))
+    for project in (running, paused):
+        cells = project_cells(snapshot_today(load(project.id)))
+        assert (cells["来源"][:2], cells["责任单位"]) == ("西二", "西一")
+    assert not list(matter_differences())
 
 
 def test_town_undoes_a_direct_report_if_its_village_merges_with_the_handling_unit():
