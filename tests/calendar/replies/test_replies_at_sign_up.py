@@ -5,6 +5,7 @@ import pytest
 
 from tests.calendar.answers import activity, answer, enter, excuse, replies, states
 from tests.calendar.helpers import card_path, loaded
+from tests.members.people import enrol
 from tests.support.cast import member
 from tests.support.undo import assert_undo_restores, undo_link
 from xiqiao.calendar.models import Answer
@@ -122,3 +123,12 @@ def test_undone_entry_puts_the_promoted_member_back_in_the_queue(visitor):
     key, feng = planned(SEATED, WAITING), visitor("feng")
     feng.fill_in(undo_link(feng.open(entered(feng, key, "excused", SEATED).location)))
     assert {row.member.name: row.state.label for row in sign_ups_of(loaded(key))} == {SEATED: "已报名", WAITING: "候补"}
+
+
+def test_list_of_sign_ups_says_which_namesake_is_meant(visitor):
+    for birth in ("1966-01-05", "1991-02-05"):
+        enrol("何健", short="东一", birth=birth)
+    key, feng = planned(SEATED), visitor("feng")
+    entered(feng, key, "", "何健 1966-1")
+    assert "告诉本人：何健（1966-01生）" in feng.open(entered(feng, key, "excused", SEATED).location).words
+    assert "何健（1991-02生）" in feng.open(entered(feng, key, "excused", "何健 1991-2").location).words
