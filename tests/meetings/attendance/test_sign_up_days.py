@@ -10,8 +10,10 @@ from tests.calendar.helpers import loaded as loaded_event
 from tests.meetings.editor.clerk import Clerk
 from tests.meetings.helpers import committed, loaded, started
 from tests.meetings.village import BRANCHES, NAMES, SIGN, begin_jointly, build_village, joint_minutes
+from tests.support.cast import member
 from tests.support.days import ago
 from xiqiao.calendar.models import Audience
+from xiqiao.calendar.replies.arrivals import arrive
 from xiqiao.core.dates import ONE_DAY
 from xiqiao.meetings.attendance.models import AbsenceReason, Presence
 
@@ -118,3 +120,12 @@ def test_summary_does_not_store_the_chair_and_recorder_whom_it_names_as_absent(v
     assert "温家兴（没有报名）" not in feng.page
     feng.press("都对")
     assert in_db(lambda: (loaded(1).chair_name, absences())) == ("温家兴", UNSEATED)
+
+
+def test_secretary_who_was_not_ticked_at_the_door_is_not_proposed_as_chair_afterwards(visitor, in_db, event_id):
+    with in_db:
+        event = loaded_event(event_id)
+        arrive(event, *map(member, SEATED), by=None, at=event.starts_at)
+    feng = begun(visitor, event_id).press("都对")
+    assert ("都对，记入" in feng.page, "主持人" in feng.open_questions) == (False, True)
+    assert in_db(absences)["温家兴"] == "没有报名"
