@@ -104,6 +104,19 @@ def test_table_is_read_by_its_headers(between):
             ["|办夜校|陈明|", "|多走访|孙建平|"],
         ),
         (
+            "问题1：学习少。问题2：走访少。措施1：办夜校。责任人：陈明。措施2：多走访。责任人：孙建平。",
+            ["|办夜校|陈明|", "|多走访|孙建平|"],
+        ),
+        (
+            "问题：1.学习少；2.走访少。\n措施1：办夜校。责任人：陈明\n措施2：多走访。责任人：孙建平",
+            ["|办夜校|陈明|", "|多走访|孙建平|"],
+        ),
+        (
+            "问题：学习少。措施1：办夜校。责任人：陈明。措施2：发读本。责任人：孙建平。",
+            ["学习少|办夜校|陈明|", "|发读本|孙建平|"],
+        ),
+        ("问题：1.学习少；2.读本少。措施：办夜校。责任人：陈明。", ["1.学习少；2.读本少|办夜校|陈明|"]),
+        (
             "问题：学习少。整改措施：由陈明负责办夜校；由孙建平负责发读本。",
             ["|整改措施：由陈明负责办夜校|陈明|", "|由孙建平负责发读本|孙建平|"],
         ),
@@ -204,6 +217,24 @@ def test_unclear_or_finished_fix_is_not_offered(text):
 def test_owners_are_those_whom_a_clause_gives_the_task(text, owners):
     readings = [*read_tasks(minutes(text)), *read_dated_sentences(minutes(text))]
     assert {reading.owners for reading in readings} == {tuple(owners.split())}
+
+
+@pytest.mark.parametrize(
+    ("words", "owners"),
+    [
+        ("由孙建平、欧阳晴负责修路", []),
+        ("由欧阳晴和孙建平负责修路", []),
+        ("由孙建平、欧阳晴同志共同负责修路", []),
+        ("请孙建平、欧阳晴修路", []),
+        ("请孙建平、陈明修路", [("孙建平", "陈明")]),
+        ("由孙建平、陈明负责修路和清渠", [("孙建平", "陈明")]),
+        ("由孙建平负责联系陈明、欧阳晴", [("孙建平",)]),
+    ],
+)
+def test_sentence_with_a_stranger_among_its_owners_is_only_asked_about(words, owners):
+    text = minutes(f"{words}，3月5日前完成。")
+    assert [task.owners for task in read_tasks(text)] == owners
+    assert [sentence.candidates[0] for sentence in read_dated_sentences(text)] == ["孙建平"]
 
 
 @pytest.mark.parametrize(
