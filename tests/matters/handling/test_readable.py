@@ -23,7 +23,7 @@ MASKED = "请打138****0123"
         ({"satisfaction": Satisfaction.FAIRLY, "by_name": ""}, ("反映人", WHOLE), ("反映人", "")),
         ({"satisfaction": Satisfaction.FAIRLY, "by_unit": "东村"}, ("东村 何波", WHOLE), ("东村 何波", "")),
         ({"facts": '{"of_reporter": true}'}, ("何波", WHOLE), ("反映人", "")),
-        ({"entry": JOINED_EVENT}, ("何波", WHOLE), ("反映人", MASKED)),
+        ({"entry": JOINED_EVENT}, ("反映人", WHOLE), ("反映人", MASKED)),
         (
             {"entry": EVALUATION, "satisfaction": Satisfaction.FAIRLY, "by_unit": "东村"},
             ("东村 何波", WHOLE),

@@ -1,6 +1,6 @@
 """Texts and names on the page of a matter, as one reader may see them."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -28,12 +28,18 @@ class ReadableTexts:
     """Presenter that hides the reporter's name and words, and masks phones, unless `policy.may_read_reporter` holds."""
 
     may_read_reporter: bool
+    #: Ids of reports that are or were joined to the matter, and whose reporters this reader may not read.
+    hidden_report_ids: Collection[int] = ()
+
+    def _is_of_hidden_report(self, step: Step) -> bool:
+        return step.details.get("report") in self.hidden_report_ids
 
     def text(self, text: str) -> str:
         return text if self.may_read_reporter else without_phones(text)
 
     def step_text(self, step: Step) -> str:
-        return "" if step.is_of_reporter and not self.may_read_reporter else self.text(step.text)
+        is_hidden = self._is_of_hidden_report(step) or (step.is_of_reporter and not self.may_read_reporter)
+        return "" if is_hidden else self.text(step.text)
 
     def remark(self, step: Step) -> str:
         return self.text(shown_remark(step))
@@ -72,7 +78,10 @@ class ReadableTexts:
         return None if awaits_answer(matter) else self.result(matter.steps)
 
     def author(self, step: Step) -> str:
-        is_named_reporter = step.by_name and not step.by_unit
+        if self._is_of_hidden_report(step):
+            return "反映人"
+        # A join does not name its reporter, because the event stays when the reports are separated.
+        is_named_reporter = step.by_name and not step.by_unit and not step.is_joined_by_reporter
         return step.by_name if self.may_read_reporter and is_named_reporter else step.author
 
     def printed_author(self, matter: Matter, step: Step) -> str:
