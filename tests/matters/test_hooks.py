@@ -1,12 +1,15 @@
 """What other features are told of matters: a unit that was merged hands on what is open, and keeps what it has done."""
 
+from functools import partial
+
 import pytest
+from sqlalchemy import select
 
 from tests.matters.telling import (
     accepted,
+    answered,
     done,
     dropped,
-    edit,
     load,
     planned,
     rated,
@@ -14,21 +17,21 @@ from tests.matters.telling import (
     reported,
     snapshot_today,
     taken_up_again,
+    undone,
 )
-from tests.organisation.helpers import BASIS, branch
+from tests.organisation.helpers import BASIS, branch, end
 from tests.support.cast import account, unit
 from tests.support.days import ago
-from xiqiao.core.clock import today
+from xiqiao.core.clock import now, today
 from xiqiao.core.db import db
 from xiqiao.matters.holders import units_to_hand_to
 from xiqiao.matters.hooks import MattersOnUnits, MatterTargets
-from xiqiao.matters.models import MatterState
-from xiqiao.matters.projects.actions import take_up_again
+from xiqiao.matters.models import Matter, MatterState, Satisfaction
 from xiqiao.matters.projects.papers import project_cells
 from xiqiao.matters.projects.rules import sheet_now
 from xiqiao.matters.search_index import matter_differences
 from xiqiao.organisation.actions import move_unit
-from xiqiao.organisation.mergers import end_unit
+from xiqiao.organisation.mergers import end_unit, undo_ending
 from xiqiao.organisation.queries import town
 
 pytestmark = pytest.mark.usefixtures("context")
@@ -52,16 +55,77 @@ def test_unit_merger_moves_only_open_matters_to_the_successor():
     assert paused.unit == paused.holder == paused.responsible == new
 
 
+def restored(old):
+    undo_ending(old, by=account("lin"), at=now())
+
+
+def running_project():
+    return planned([(90, "完工验收")], to="西二", at="西二")
+
+
+def finished_project():
+    return done(done(running_project()), by="lin", satisfaction=Satisfaction.SATISFIED)
+
+
+def units_of(matter):
+    matter = load(matter.id)
+    return matter.unit, matter.former_unit_id, matter.holder, matter.responsible, sheet_now(matter).unit
+
+
 def test_open_and_reopened_projects_keep_their_source_and_name_the_successor():
     old = branch("西二")
-    running, paused = planned(to="西二", at="西二"), dropped(planned(to="西二", at="西二"))
-    end_unit(old, unit("西一"), on=today(), basis=BASIS, by=account("lin"))
-    db.session.commit()
-    take_up_again(paused, "接着办", edit(paused))
-    for project in (running, paused):
+    running, paused, over, wrong = running_project(), dropped(running_project()), finished_project(), finished_project()
+    end(old, unit("西一"))
+    for project in (
+        running,
+        taken_up_again(load(paused.id)),
+        taken_up_again(load(over.id)),
+        undone(load(wrong.id), by="lin"),
+    ):
         cells = project_cells(snapshot_today(load(project.id)))
         assert (cells["来源"][:2], cells["责任单位"]) == ("西二", "西一")
     assert not list(matter_differences())
+    assert undone(load(over.id), by="lin").state is MatterState.DONE
+
+
+def test_merger_does_not_keep_the_last_step_of_a_project_from_being_undone():
+    old, project = branch("西二"), done(running_project())
+    end(old, unit("西一"))
+    assert undone(load(project.id), by="lin").holder == unit("西一")
+
+
+#: Pairs of a function that closes a matter of 西二, and one that opens it again.
+REOPENINGS = {
+    "finished": (lambda: rated(answered(at="西二")), taken_up_again),
+    "rating undone": (lambda: rated(answered(at="西二"), by="lin"), partial(undone, by="lin")),
+    "only held": (lambda: dropped(accepted(reported(at="西一"), to=unit("西二"), by="lin")), taken_up_again),
+    "dropped project": (lambda: dropped(running_project()), taken_up_again),
+    "finished project": (finished_project, taken_up_again),
+}
+
+
+@pytest.mark.parametrize("successor", ["西一", "东一", None])
+def test_reopened_matters_return_when_the_end_of_their_unit_is_undone(successor):
+    old = branch("西二")
+    expected = {name: units_of(reopen(close())) for name, (close, reopen) in REOPENINGS.items()}
+    for matter in db.session.scalars(select(Matter)).all():  # open matters would block a dissolution
+        dropped(load(matter.id))
+    matters = {name: close() for name, (close, _) in REOPENINGS.items()}
+    end(old, successor and unit(successor))
+    for name, (_, reopen) in REOPENINGS.items():
+        assert old not in units_of(reopen(load(matters[name].id))), name
+    restored(old)
+    assert {name: units_of(matter) for name, matter in matters.items()} == expected
+    assert not list(matter_differences())
+
+
+def test_reopened_matter_goes_back_through_two_mergers():
+    first, second, matter = branch("西二"), branch("西三"), dropped(reported(at="西二"))
+    end(first, second)
+    end(second, unit("西一"))
+    assert taken_up_again(load(matter.id)).unit == unit("西一")
+    restored(second)
+    assert load(matter.id).unit == second
 
 
 def test_town_undoes_a_direct_report_if_its_village_merges_with_the_handling_unit():
