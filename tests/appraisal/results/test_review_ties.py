@@ -66,6 +66,15 @@ class TestEqualStations:
         assert tied_groups(round_)[-1].votes == {first: 2, second: 3, third: 2}, "the run-off is void"
         assert len(offered(round_)) == 1, "only votes to correct: no star hangs on who of the others is second"
 
+    def test_station_that_joins_a_tie_leaves_only_the_vote_on_all(self, context):
+        round_, (first, second, third) = closed(ALL_EQUAL, rules=ONE_OF_FIVE)
+        adjusted(third, AdjustmentKind.MALUS, "1")
+        voted(round_, {first.id: 3, second.id: 2})
+        adjusted(third, AdjustmentKind.BONUS, "1")
+        assert offered(round_) == [([first.name, second.name, third.name], True)]
+        with refused("一起登记"):
+            record_votes(round_, {first.id: 4, second.id: 1}, "纪要3号", **office())
+
     @pytest.mark.parametrize("ties", [(), (Tie(TieStep.VOTE),)], ids=["without a vote", "after an equal vote"])
     def test_unbreakable_tie_is_settled_by_deciding_stars_with_a_reason(self, context, ties):
         """As the rules of the round say it: 仍分不出的，由评审会议决定."""

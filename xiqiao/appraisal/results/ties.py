@@ -43,8 +43,11 @@ def tied_groups(round_: Round) -> list[TiedGroup]:
     for votes in ballots_of(round_):  # a repeated ballot replaces the earlier one and its run-offs
         ballots = {ids: earlier for ids, earlier in ballots.items() if not ids.issubset(votes)}
         ballots[frozenset(votes)] = votes
+    open_ties = [frozenset(ids) for ids in undecided.values()]
+    # A ballot stops counting when another station joins the tie.
+    counting_ballots = [ids for ids in ballots if not any(ids < tie for tie in open_ties)]
     groups = []
-    for station_ids in dict.fromkeys([*map(frozenset, undecided.values()), *ballots]):
+    for station_ids in dict.fromkeys([*open_ties, *counting_ballots]):
         tied = [result for result in placed if result.station_id in station_ids]
         # After a ballot, new results may have separated its stations or left one without a place.
         has_one_score = len({result.published for result in tied}) == 1
