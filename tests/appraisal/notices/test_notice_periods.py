@@ -8,6 +8,8 @@ from tests.support.days import ago
 from xiqiao.appraisal.notices.actions import read_stored
 from xiqiao.appraisal.notices.queries import last_objection_day, published_amendments, published_notice_end
 from xiqiao.appraisal.objections.actions import ObjectionFacts, receive_objection
+from xiqiao.appraisal.results.queries import valid_set
+from xiqiao.appraisal.round_page.papers import issue_day
 from xiqiao.appraisal.rounds.blockers import blockers
 from xiqiao.appraisal.rounds.schedule import steps_of
 from xiqiao.appraisal.rounds.stages import Stage
@@ -67,6 +69,12 @@ class TestAnAmendment:
             monkeypatch.setattr(clock, "today", lambda day=day: day)
             (step,) = (step for step in steps_of(loaded(round_.id)) if step.stage is Stage.NOTICE)
             assert (step.until.day, step.is_late) == (until, is_late)
+
+    def test_papers_with_an_amended_star_bear_the_day_of_the_amendment(self, context):
+        round_, (*_, third) = announced()
+        day = published_notice_end(round_.id)
+        amended(third, 5, day)
+        assert issue_day(loaded(round_.id), valid_set(round_)) == day
 
     def test_amendment_opens_a_new_objection_period_for_its_stations_only(self, context):
         round_, (first, _, third) = announced()
