@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 
 from tests.appraisal.results.helpers import EQUAL, ONE_OF_FIVE, adjusted, closed, decided, downloaded, recomputed
-from tests.appraisal.rounds.helpers import office, refused
+from tests.appraisal.rounds.helpers import loaded_station, office, refused
 from xiqiao.appraisal.results.computation import changes_between
 from xiqiao.appraisal.results.lines import lines_of
 from xiqiao.appraisal.results.models import AdjustmentKind
@@ -129,3 +129,16 @@ def test_invalid_tie_votes_show_an_error_and_keep_the_typed_values(in_db, visito
     page = clerk.open("/rounds/1")
     assert "东二服务站 88.50 五星" in page.words
     assert page.form(action)["fields"]["votes-2"] == "6"
+
+
+@pytest.mark.parametrize("star", [5, 3])
+def test_star_that_the_meeting_changed_is_not_explained_by_the_quota(in_db, lin, star):
+    in_db(lambda: closed({**EQUAL, "东二": ["19"] * 5}, rules=ONE_OF_FIVE))
+
+    def texts():
+        pages = [lin.open(path).words.split("计分说明")[0] for path in ("/rounds/1", "/stations/2/star")]
+        return [*pages, downloaded(lin, "/rounds/1/signed-list")]
+
+    assert all("五星分数达到" in text for text in texts())
+    in_db(lambda: decide_star(loaded_station(2), star, reason="另有考虑", minute="纪要3号", **office()))
+    assert not any("五星分数达到" in text for text in texts())
