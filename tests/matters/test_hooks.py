@@ -94,6 +94,13 @@ def test_merger_does_not_keep_the_last_step_of_a_project_from_being_undone():
     assert undone(load(project.id), by="lin").holder == unit("西一")
 
 
+def test_project_whose_plan_is_undone_after_a_merger_names_no_unit():
+    old, project = branch("西二"), running_project()
+    end(old, unit("西一"))
+    project = undone(load(project.id), by="lin")
+    assert (project.responsible, sheet_now(project).unit) == (None, "")
+
+
 #: Pairs of a function that closes a matter of 西二, and one that opens it again.
 REOPENINGS = {
     "finished": (lambda: rated(answered(at="西二")), taken_up_again),
