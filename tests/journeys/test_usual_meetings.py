@@ -104,6 +104,8 @@ def test_a_meeting_with_an_absence_a_vote_and_a_task_is_recorded_on_one_page(wal
     feng.page.keyboard.press("Enter")
     expect(feng.page.locator("#tasks .done")).to_have_count(1)
     expect(feng.field("任务")).to_be_focused()
+    feng.page.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
+    expect(feng.field("任务")).to_be_focused()  # also after the frame in which other answers lead on
     expect(feng.page.locator("#missing")).to_have_count(0)
     feng.step("written")
 
